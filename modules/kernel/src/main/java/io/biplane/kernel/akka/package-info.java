@@ -1,6 +1,6 @@
 /**
  * The plug-ins through which an unchanged Akka runs in virtual time: dispatcher, mailbox,
- * scheduler, boot.
+ * scheduler, provider, boot.
  *
  * <p>Entry types are the ones named in {@code biplane-kernel.conf}; {@code Booting} makes a system.
  * A message that a running task of another host sends is handed to the network in
@@ -18,6 +18,7 @@
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
  *
- * <p>Decisions: docs/decisions/0001, docs/decisions/0003, docs/decisions/0004, docs/decisions/0263.
+ * <p>Decisions: docs/decisions/0001, docs/decisions/0003, docs/decisions/0004, docs/decisions/0263,
+ * docs/decisions/0310.
  */
 package io.biplane.kernel.akka;

@@ -2,6 +2,11 @@ package io.biplane.kernel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.Behaviors;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -11,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 class DeterminismTest {
     private static final long SECOND = 1_000_000_000L;
@@ -69,6 +75,65 @@ class DeterminismTest {
         bySeed.forEach((seed, order) ->
                 assertThat(firstSpeakers(seed, true)).as("seed " + seed).isEqualTo(order));
         assertThat(firstSpeakers(1, false)).isEqualTo("01234").isEqualTo(firstSpeakers(2, false));
+    }
+
+    /**
+     * Akka keeps watchers and subscribers in hash tables from the fifth on. Twelve have half a
+     * billion orders. Seen to fail with Akka's own provider.
+     */
+    @Test
+    void when_manyActorsAreToldAtOnce_then_theirOrderIsTheSameOnEveryThread() {
+        List<String> told = toldOfAnEnd();
+        assertThat(told).hasSize(24).doesNotHaveDuplicates();
+        assertThat(CompletableFuture.supplyAsync(DeterminismTest::toldOfAnEnd).join())
+                .isEqualTo(told);
+    }
+
+    private static List<String> toldOfAnEnd() {
+        List<String> told = new ArrayList<>();
+        try (Simulation simulation = Simulation.builder().seed(1).build()) {
+            Host host = simulation.addHost("n1", HostSpec.defaults());
+            host.boot(services -> Behaviors.<String>setup(context -> {
+                ActorRef<String> watched = context.spawn(Behaviors.empty(), "watched");
+                for (int i = 0; i < 12; i++) {
+                    context.spawn(watcher(watched, told), "watcher-" + i);
+                }
+                return Actors.onText(text -> {
+                    context.getSystem().eventStream().tell(new EventStream.Publish<>(text));
+                    context.stop(watched);
+                });
+            }));
+            simulation.at(SECOND, () -> Actors.tell(host, "news"));
+            simulation.runUntil(2 * SECOND);
+        }
+        return told;
+    }
+
+    private static Behavior<String> watcher(ActorRef<String> watched, List<String> told) {
+        return Behaviors.setup(context -> {
+            context.watchWith(watched, "end");
+            context.getSystem()
+                    .eventStream()
+                    .tell(new EventStream.Subscribe<>(String.class, context.getSelf()));
+            return Actors.onText(text -> told.add(context.getSelf().path().name() + " " + text));
+        });
+    }
+
+    /** Else an answer to an actor of the last process would reach its namesake in this one. */
+    @Test
+    void when_aHostBootsAgain_then_itsActorsAreOthers() {
+        List<ActorRef<String>> namesakes = new ArrayList<>();
+        try (Simulation simulation = Simulation.builder().seed(1).build()) {
+            Host host = simulation.addHost("n1", HostSpec.defaults());
+            for (int life = 0; life < 3; life++) {
+                host.boot(services -> Behaviors.<String>setup(context -> {
+                    namesakes.add(context.spawn(Behaviors.empty(), "child"));
+                    return Behaviors.empty();
+                }));
+                host.kill();
+            }
+        }
+        assertThat(namesakes).hasSize(3).doesNotHaveDuplicates();
     }
 
     private static String firstSpeakers(long seed, boolean explore) {
