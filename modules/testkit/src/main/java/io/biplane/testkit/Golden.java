@@ -17,7 +17,8 @@ public final class Golden {
 
     /** Compares what a test printed with a file. */
     public static void check(Path file, String printed) throws IOException {
-        if (Boolean.getBoolean("golden.rewrite")) {
+        if (Boolean.getBoolean("golden.rewrite")
+                && !(Files.exists(file) && Files.readString(file).equals(printed))) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, printed, StandardCharsets.UTF_8);
             fail("rewrote " + file);
