@@ -34,7 +34,7 @@ final class LetterWidths {
     /** The width in multiples of the letters' size. */
     static double of(String words, boolean bold) {
         int[] widths = bold ? BOLD : PLAIN;
-        int sum = 0;
+        long sum = 0;
         for (int i = 0; i < words.length(); i++) {
             int index = words.charAt(i) - FIRST;
             sum += index >= 0 && index < widths.length ? widths[index] : OTHER;

@@ -161,9 +161,11 @@ public final class Svg {
         if (lettering.width(words) <= width) {
             return words;
         }
-        int length = words.length() - 1;
-        while (length > 0 && lettering.width(words.substring(0, length) + "…") > width) {
-            length--;
+        // From the front: what fits is short, and what a read returned may be megabytes.
+        int length = 0;
+        while (length < words.length() - 1
+                && lettering.width(words.substring(0, length + 1) + "…") <= width) {
+            length++;
         }
         return words.substring(0, length) + "…";
     }

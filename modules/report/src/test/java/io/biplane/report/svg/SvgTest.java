@@ -3,6 +3,9 @@ package io.biplane.report.svg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.concurrent.TimeUnit;
 
 /** Numbers are short, the same on every machine, and exact to hundredths. */
 final class SvgTest {
@@ -20,5 +23,14 @@ final class SvgTest {
     void text_is_escaped() {
         assertThat(new Svg().label(1, 2, "a<b & \"c\"", Lettering.PLAIN).finish(10, 10, "<t>"))
                 .contains("a&lt;b &amp; &quot;c&quot;", "<title>&lt;t&gt;</title>");
+    }
+
+    /** A read of many accounts. Shortened letter by letter from its end, it took hours. */
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void words_of_any_length_are_cut_to_the_most_that_fits() {
+        Lettering lettering = Lettering.PLAIN;
+        assertThat(Svg.cut("1".repeat(5_000_000), lettering.width("1111…"), lettering))
+                .isEqualTo("1111…");
     }
 }
