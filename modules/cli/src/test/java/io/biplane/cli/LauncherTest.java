@@ -83,6 +83,12 @@ class LauncherTest {
                 .noneMatch(option -> option.startsWith("-Dbiplane.class.path"));
     }
 
+    @Test
+    void when_aCommandMakesManyRuns_then_lessIsInlined() throws Exception {
+        assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-XX:FreqInlineSize=100");
+        assertThat(launch(Map.of(), "check", "x.jsonl")).doesNotContain("-XX:FreqInlineSize=100");
+    }
+
     /**
      * Many runs leave little behind each; a heap of the user's own size has no room for a young
      * generation of ours.
