@@ -69,6 +69,7 @@
     <tests.parallel>true</tests.parallel>
     <!-- Most classes of tests are over before the second compiler has earned its time (docs/decisions/0106). -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
+    <tests.compilers.both>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</tests.compilers.both>
     <!-- The compiler's warnings end the build (docs/decisions/0135). -->
     <warnings.fail>true</warnings.fail>
     <!-- Set by the profile "coverage". -->
@@ -226,7 +227,7 @@
       <properties>
         <surefire.excludedGroups/>
         <surefire.groups>nightly</surefire.groups>
-        <tests.compilers>-XX:TieredStopAtLevel=4</tests.compilers>
+        <tests.compilers>${tests.compilers.both}</tests.compilers>
       </properties>
     </profile>
     <!-- Prints how much of a module's lines and branches its own tests run. A figure, no gate; -Pcoverage. -->

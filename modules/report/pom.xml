@@ -13,7 +13,7 @@
 
   <properties>
     <!-- All delivered scenarios, one after the other: long enough for both compilers (docs/decisions/0106). -->
-    <tests.compilers>-XX:TieredStopAtLevel=4</tests.compilers>
+    <tests.compilers>${tests.compilers.both}</tests.compilers>
   </properties>
 
   <dependencies>

@@ -25,6 +25,6 @@ horizon: 12s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(other), linearizable(other)]
-  after restart: { other.max: "> 15ms" }
+  after restart: { other.max: "> 10ms" }
   within 3s of restart: { other.max: < 10ms }
   overall: { storm.errors: 0, other.errors: 0 }

@@ -2,7 +2,7 @@
 scenario: a node leaves the cluster for good
 description: >-
   Each range gets a copy on another node before it gives up the one on n4; clients notice nothing. Leaseholders look after their ranges once a
-  minute, so the whole takes one or two.
+  minute by default, here once a second.
 
 clusters:
   east:
@@ -12,6 +12,8 @@ clusters:
     virtual_clusters:
       main: { ranges: 1 }
 
+timings: { replicate_queue_interval: 1s }
+
 load:
   kv: { workload: kv, clients: 4, rate: 5/s, read_percent: 50, keys: 20 }
 
@@ -19,7 +21,7 @@ timeline:
   - { at: 1s, id: leave, decommission: n4 }
 
 warmup: 0s
-horizon: 65s
+horizon: 8s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]

@@ -22,5 +22,6 @@ horizon: 7s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during hangs: { kv.write.max: "> 1500ms", kv.read.p50: < 20ms, lease_acquired: 0 }
+  # One operation in five writes, so the first may come half a second into the stall.
+  during hangs: { kv.write.max: "> 1s", kv.read.p50: < 20ms, lease_acquired: 0 }
   overall: { kv.errors: 0, kv.max: < 2500ms }

@@ -6,6 +6,7 @@
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
       <level>ERROR</level>
     </filter>
+    <filter class="io.biplane.cli.process.OutsideSimulations"/>
     <encoder>
       <charset>UTF-8</charset>
       <pattern>biplane: %level %logger{0}: %msg%n%ex{3}</pattern>

@@ -62,7 +62,7 @@ class ClassShapeTest {
                 int count = (int) Arrays.stream(code.getParameters())
                         .filter(parameter -> !isMadeByTheCompiler(parameter))
                         .count();
-                if (count > PARAMETERS_MAX) {
+                if (count > PARAMETERS_MAX && !isInherited(code)) {
                     parameters.merge(
                             type.getName() + "." + code.getName().replace(type.getName(), "<init>"),
                             count,
@@ -72,6 +72,16 @@ class ClassShapeTest {
         }
         Ratchet.hold("parameters", "at most 6 parameters; use a record", parameters);
         Ratchet.hold("components", "at most 10 components of a record; group them", components);
+    }
+
+    /** What overrides a method of a library has that one's parameters. */
+    private static boolean isInherited(Executable code) {
+        Class<?> parent = code.getDeclaringClass().getSuperclass();
+        return parent != null
+                && Arrays.stream(parent.getMethods())
+                        .anyMatch(method -> method.getName().equals(code.getName())
+                                && Arrays.equals(
+                                        method.getParameterTypes(), code.getParameterTypes()));
     }
 
     private static List<Executable> codeOf(Class<?> type) {

@@ -80,7 +80,8 @@ class SwarmTest {
         try (Stream<Path> walk = Files.walk(latest)) {
             for (Path file : walk.filter(Files::isRegularFile).toList()) {
                 String name = latest.relativize(file).toString();
-                if (!name.startsWith("failures") && !name.equals("biplane.log")) {
+                if (!name.startsWith("failures")
+                        && !List.of("biplane.log", "timings.json").contains(name)) {
                     files.put(name, Files.readString(file));
                 }
             }
@@ -482,5 +483,35 @@ class SwarmTest {
         Session spoilt = session("a");
         assertThat(run(spoilt, "--seeds", "1")).isEqualTo(2);
         assertThat(spoilt.err()).contains("'what'; remove the line, or the file");
+    }
+
+    @Test
+    void a_class_of_failure_has_a_budget_and_what_was_found_is_kept() throws Exception {
+        scenario("1ms");
+        Session session = session("a");
+        assertThat(run(session, "--seeds", "1..9", "--jobs", "1", "--class-budget", "1"))
+                .isEqualTo(1);
+        assertThat(session.err()).contains("--class-budget 1 is used up", "kv.unavailable < 1ms");
+        assertThat(files("a").get("results.jsonl")).hasLineCount(1);
+        assertThat(folder.resolve("a/latest/timings.json"))
+                .content()
+                .contains("\"wall_ns\"", "\"runs\" : 1,", "\"attempts\" : [ \"coordinator\" ]");
+        assertThat(run(session("a"), "--class-budget", "0")).isEqualTo(2);
+    }
+
+    @Test
+    void a_search_begins_at_a_mark() throws Exception {
+        Path file = scenario("20s");
+        Session unmarked = session("a");
+        assertThat(run(unmarked, "--from", "busy")).isEqualTo(4);
+        assertThat(unmarked.out() + unmarked.err()).contains("no mark 'busy'");
+        assertThat(run(session("a"), "--from", "busy:")).isEqualTo(2);
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("timeline:", "timeline:\n  - { at: 500ms, mark: busy }"));
+        assertThat(run(session("a"), "--seeds", "1..2", "--from", "busy:7")).isEqualTo(0);
+        assertThat(files("a").get("results.jsonl"))
+                .contains("--seed 2 --set 'from={ mark: busy, seed: 7 }' --swarm");
     }
 }

@@ -126,7 +126,7 @@ class SwarmWorkersTest {
         try (Stream<Path> walk = Files.walk(latest)) {
             for (Path file : walk.filter(Files::isRegularFile).toList()) {
                 String name = latest.relativize(file).toString();
-                if (!name.equals("biplane.log")) {
+                if (!List.of("biplane.log", "timings.json").contains(name)) {
                     files.put(name, Files.readString(file));
                 }
             }

@@ -29,6 +29,8 @@ public final class Buggify {
 
     private final EnumMap<BuggifyPoint, Long> fired = new EnumMap<>(BuggifyPoint.class);
 
+    private boolean isCalm;
+
     /**
      * A run's points.
      *
@@ -54,7 +56,7 @@ public final class Buggify {
 
     private boolean fires(BuggifyPoint point) {
         SimRandom random = active.get(point);
-        if (random == null || !random.chance(point.chance())) {
+        if (random == null || isCalm && point.isDisruptive() || !random.chance(point.chance())) {
             return false;
         }
         fired.merge(point, 1L, Long::sum);
@@ -74,6 +76,15 @@ public final class Buggify {
                 CURRENT.set(before);
             }
         }
+    }
+
+    /**
+     * While it is calm, no {@linkplain BuggifyPoint#isDisruptive disruptive} point fires: a cluster
+     * whose faults are healed is held to bounds on its service. Source: FoundationDB,
+     * {@code speedUpSimulation}.
+     */
+    public void calm(boolean isCalmNow) {
+        isCalm = isCalmNow;
     }
 
     /** Whether no point is active. */

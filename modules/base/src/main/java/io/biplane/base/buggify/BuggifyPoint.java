@@ -89,4 +89,13 @@ public enum BuggifyPoint {
     public String summary() {
         return summary;
     }
+
+    /** Whether it can leave a range without a lease or a leader for a while, as a fault does. */
+    public boolean isDisruptive() {
+        return this == RAFT_CAMPAIGN
+                || this == LEASE_MOVES
+                || this == LEASE_RENEWED_LATE
+                || this == LIVENESS_BEAT_SKIPPED
+                || this == SUPPORT_ASKED_LATE;
+    }
 }

@@ -13,6 +13,11 @@ public sealed interface Latency {
     /** The mean of many. */
     long meanNanos();
 
+    /** Whether it is as good as no delay: below a nanosecond on average. */
+    default boolean isZero() {
+        return meanNanos() == 0 && !(this instanceof Normal normal && normal.deviationNanos() > 0);
+    }
+
     /** Always the same; draws nothing. */
     record Fixed(long nanos) implements Latency {
         public Fixed {
@@ -75,6 +80,50 @@ public sealed interface Latency {
         @Override
         public long leastNanos() {
             return Math.max(0, meanNanos - 3 * deviationNanos);
+        }
+    }
+
+    /** Exponential, as the wait in a queue with random arrivals: most are short, a few long. */
+    record Exponential(long meanNanos) implements Latency {
+        public Exponential {
+            require(meanNanos >= 0, "mean must not be negative");
+        }
+
+        @Override
+        public long draw(SimRandom random) {
+            return (long) (-meanNanos * StrictMath.log(1 - random.nextDouble()));
+        }
+
+        @Override
+        public long leastNanos() {
+            return 0;
+        }
+    }
+
+    /**
+     * One of two values: the usual one, and another one now and then.
+     *
+     * @param otherFraction share of the draws that are {@code otherNanos}, 0 … 1
+     */
+    record Bimodal(long usualNanos, long otherNanos, double otherFraction) implements Latency {
+        public Bimodal {
+            require(usualNanos >= 0 && otherNanos >= 0, "delays must not be negative");
+            require(otherFraction >= 0 && otherFraction <= 1, "need 0 <= fraction <= 1");
+        }
+
+        @Override
+        public long draw(SimRandom random) {
+            return random.chance(otherFraction) ? otherNanos : usualNanos;
+        }
+
+        @Override
+        public long leastNanos() {
+            return Math.min(usualNanos, otherNanos);
+        }
+
+        @Override
+        public long meanNanos() {
+            return usualNanos + (long) (otherFraction * (otherNanos - usualNanos));
         }
     }
 

@@ -109,6 +109,11 @@ public final class ScenarioFlags {
         seed = Optional.of(other);
     }
 
+    /** Adds a key, as if {@code --set} had. */
+    public void set(String path, String value) {
+        settings.add(path + "=" + value);
+    }
+
     /** Loads a file with these flags over it. */
     public ScenarioFile load(Path file, CliEnvironment environment) throws InvalidScenario {
         Source source = over -> ScenarioFile.load(file, over);

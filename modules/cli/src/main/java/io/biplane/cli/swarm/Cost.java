@@ -1,10 +1,11 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.VariantResult;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -13,11 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * threads that simulate had. The rest is the compiler's and the garbage collector's.
  */
 final class Cost {
-    private static final double HOUR_NANOS = 3.6e12;
 
     private final long atBeginNanos = processNanos();
     private final AtomicLong simulatingNanos = new AtomicLong();
     private final AtomicInteger runs = new AtomicInteger();
+
+    private final AtomicLong virtualNanos = new AtomicLong();
+    private final AtomicLong events = new AtomicLong();
 
     private static long processNanos() {
         return ManagementFactory.getOperatingSystemMXBean()
@@ -32,7 +35,12 @@ final class Cost {
         return (request, observer) -> {
             long begin = threads.getCurrentThreadCpuTime();
             try {
-                return engine.run(request, observer);
+                RunResult result = engine.run(request, observer);
+                for (VariantResult variant : result.variants()) {
+                    virtualNanos.addAndGet(variant.trace().endedAtNanos());
+                    events.addAndGet(variant.trace().eventCount());
+                }
+                return result;
             } finally {
                 simulatingNanos.addAndGet(threads.getCurrentThreadCpuTime() - begin);
                 runs.incrementAndGet();
@@ -41,23 +49,16 @@ final class Cost {
     }
 
     /**
-     * In words; of the runs that this process made, if any.
+     * So far.
      *
-     * @param all runs of the swarm
+     * @param all runs of the swarm; one that was given up is none
      */
-    String words(int all, long wallNanos) {
-        long nanos = processNanos() - atBeginNanos;
-        int own = Math.min(all, runs.get());
-        return nanos <= 0 || own == 0
-                ? String.format(Locale.ROOT, "%.1fs wall", wallNanos / 1e9)
-                : String.format(
-                        Locale.ROOT,
-                        "%.0f seeds per core-hour, %.0f by the simulation's share alone, without"
-                                + " compiling and collecting garbage; %.2f CPU-seconds a seed; %.1fs"
-                                + " wall",
-                        own * HOUR_NANOS / nanos,
-                        own * HOUR_NANOS / Math.max(1, simulatingNanos.get()),
-                        nanos / 1e9 / own,
-                        wallNanos / 1e9);
+    SwarmTimings.Work work(int all) {
+        return new SwarmTimings.Work(
+                Math.min(all, runs.get()),
+                virtualNanos.get(),
+                events.get(),
+                processNanos() - atBeginNanos,
+                simulatingNanos.get());
     }
 }

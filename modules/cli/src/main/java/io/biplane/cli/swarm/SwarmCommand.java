@@ -11,6 +11,7 @@ import io.biplane.cli.process.Timings;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +65,7 @@ public final class SwarmCommand implements Callable<Integer> {
             throw CommandFailure.usage(FLAG + " is what this command does; leave it out");
         }
         SeedList seeds = flags.seeds();
+        flags.from().ifPresent(from -> scenarioFlags.set(ScenarioKeys.FROM.name(), from));
         scenarioFlags.readWith(seeds.seeds().get(0));
         List<ScenarioFile> scenarios = new ArrayList<>();
         Problems problems = new Problems(environment, consoleFlags);

@@ -52,6 +52,21 @@ final class SwarmFlags {
     private String seedBudget;
 
     @Option(
+            names = "--class-budget",
+            paramLabel = "N",
+            description = "End the swarm when so many runs are broken in the same way: each costs a"
+                    + " process of its own, and tells nothing new. Default: none.")
+    private Optional<Integer> classBudget = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "MARK[:SEED]",
+            description =
+                    "Begin the search at a mark of the timeline: up to it every run is that of"
+                            + " one seed, 1 unless named.")
+    private Optional<String> from = Optional.empty();
+
+    @Option(
             names = "--no-explore",
             description =
                     "Let every seed draw its faults and conditions for itself. Without this, later"
@@ -159,6 +174,27 @@ final class SwarmFlags {
     long budgetNanos() {
         return budget.map(text -> BudgetText.nanos("--budget", text, EXAMPLE))
                 .orElse(Long.MAX_VALUE / 4);
+    }
+
+    /** Runs that may be broken in one way; without a budget all. */
+    int classBudget() {
+        int runs = classBudget.orElse(Integer.MAX_VALUE);
+        if (runs < 1) {
+            throw CommandFailure.usage("--class-budget has to be 1 or more, is " + runs);
+        }
+        return runs;
+    }
+
+    /** The value for the scenario's key {@code from}. */
+    Optional<String> from() {
+        return from.map(text -> {
+            if (!text.matches("[A-Za-z0-9_-]+(:[0-9]+)?")) {
+                throw CommandFailure.usage(
+                        "--from takes the name of a mark, or a name and a seed such as behind:17, not '"
+                                + text + "'");
+            }
+            return text.contains(":") ? "{ mark: " + text.replace(":", ", seed: ") + " }" : text;
+        });
     }
 
     long seedBudgetNanos() {

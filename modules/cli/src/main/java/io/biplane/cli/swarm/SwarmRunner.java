@@ -22,6 +22,7 @@ import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,6 +76,7 @@ final class SwarmRunner {
         int threads = flags.jobs(wanted);
         // A wrong one is told before anything runs, not when all is over.
         flags.repeatEvery();
+        flags.classBudget();
         long startedAt = environment.nanos().getAsLong();
         long until = startedAt + flags.budgetNanos();
         Path store = flags.store(environment);
@@ -97,17 +99,17 @@ final class SwarmRunner {
             Watch watch = new Watch(none, folder, console, startedAt);
             Consumer<SwarmRun> settle =
                     run -> watch.ended(confirmed(none.file(run), run, folder), journal);
-            makeRuns(plan, threads, until, cost, settle);
+            Leases leases = makeRuns(plan, threads, until, cost, settle);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             corpus.update(swarm.runs(), buildId());
-            ExitCode code = end(
-                    swarm,
-                    floors,
-                    folder,
-                    console,
-                    cost.words(swarm.runs().size(), environment.nanos().getAsLong() - startedAt));
+            SwarmTimings timings = new SwarmTimings(
+                    environment.nanos().getAsLong() - startedAt,
+                    cost.work(runs.size()),
+                    leases.attempts());
+            timings.write(folder.path(), plan.orders());
+            ExitCode code = end(swarm, floors, folder, console, timings.words());
             if (swarm.runs().size() == wanted) {
                 journal.end();
             }
@@ -151,8 +153,9 @@ final class SwarmRunner {
         return new Plan(orders, order, first, known);
     }
 
-    /** Here, and wherever workers are. */
-    private void makeRuns(Plan plan, int threads, long until, Cost cost, Consumer<SwarmRun> settle)
+    /** Here, and wherever workers are; the result says who had which. */
+    private Leases makeRuns(
+            Plan plan, int threads, long until, Cost cost, Consumer<SwarmRun> settle)
             throws InterruptedException {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first());
@@ -161,7 +164,9 @@ final class SwarmRunner {
             leases.open(orders.count());
         }
         Map<String, Integer> numbers = orders.numbers();
+        ClassBudget classBudget = new ClassBudget(flags.classBudget());
         Consumer<SwarmRun> learn = run -> {
+            classBudget.ended(run);
             if (flags.explores()) {
                 generations.ended(numbers.get(Orders.name(run.file(), run.seed())), run);
             }
@@ -174,6 +179,7 @@ final class SwarmRunner {
         AtomicBoolean isBroken = new AtomicBoolean();
         BooleanSupplier isOver = () -> environment.interruption().isRequested()
                 || isBroken.get()
+                || classBudget.spentBy().isPresent()
                 || environment.nanos().getAsLong() > until;
         SwarmCoordinator.Work work = new SwarmCoordinator.Work(
                 buildId(),
@@ -197,6 +203,16 @@ final class SwarmRunner {
                             learn);
             leases.awaitAll(isOver);
         }
+        classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
+        return leases;
+    }
+
+    private void tellSpent(FailureClass failure) {
+        environment
+                .err()
+                .print("biplane: --class-budget " + flags.classBudget()
+                        + " is used up, and no more runs are made: " + failure + "\n");
+        environment.err().flush();
     }
 
     private LiveConsole.Options options() {

@@ -35,7 +35,7 @@ import java.util.function.LongSupplier;
 record Workers(
         ScenarioEngine engine, BooleanSupplier isOver, LongSupplier nanos, long seedBudgetNanos) {
     /** Holder of what this process makes. */
-    private static final String HERE = "";
+    private static final String HERE = "coordinator";
 
     /**
      * A run to make.

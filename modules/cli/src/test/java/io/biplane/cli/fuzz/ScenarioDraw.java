@@ -67,7 +67,11 @@ final class ScenarioDraw {
         entries.add(entry(ScenarioKeys.TIMELINE.name(), timeline()));
         for (SchemaKey<?> key : ScenarioKeys.SCENARIO.keys()) {
             boolean isThere = entries.stream().anyMatch(e -> e.key().text().equals(key.name()));
-            if (!isThere && key != ScenarioKeys.EXPECT && random.chance(0.15)) {
+            // What is left out has no time during which anything is measured.
+            boolean omits = key == ScenarioKeys.FAULTS || key == ScenarioKeys.OMIT;
+            boolean isBarred =
+                    key == ScenarioKeys.EXPECT || omits && Fuzzing.SCOPES.contains(wanted);
+            if (!isThere && !isBarred && random.chance(0.15)) {
                 entries.add(entry(key.name(), value(key.shape())));
             }
         }

@@ -122,7 +122,8 @@ final class Vocabulary {
         meanings.put(Names.NODE.pattern(), "n[1-3]");
         meanings.put("[a-z]+\\.[a-z_]+", stateChanges());
         meanings.put(Names.SETTING.pattern(), setting()[0].replace(".", "\\."));
-        boolean isLatency = type.name().equals(Quantities.LATENCY.name());
+        boolean isLatency =
+                List.of(Quantities.LATENCY.name(), Quantities.DELAY.name()).contains(type.name());
         meanings.put(
                 Quantities.DURATION.pattern(),
                 isLatency ? "(0ms|1ms|3ms|10ms|50ms|200ms)" : "(100ms|500ms|1s|2s|3s|5s|1500ms)");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,7 @@ public final class Leases {
     private final TreeSet<Integer> open;
 
     private final TreeMap<Integer, String> leased = new TreeMap<>();
+    private final TreeMap<Integer, List<String>> attempts = new TreeMap<>();
     private final BitSet ended = new BitSet();
     private final int count;
     /** The first run that nobody may have yet. */
@@ -57,6 +59,7 @@ public final class Leases {
         while (taken.size() < most && !open.isEmpty()) {
             int job = open.pollFirst();
             leased.put(job, holder);
+            attempts.computeIfAbsent(job, first -> new ArrayList<>(1)).add(holder);
             taken.add(job);
         }
         return taken;
@@ -123,6 +126,13 @@ public final class Leases {
                 .filter(lease -> lease.getValue().equals(holder))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Who was given each run that anybody was, in order; several where a holder was lost. */
+    public synchronized SortedMap<Integer, List<String>> attempts() {
+        TreeMap<Integer, List<String>> copy = new TreeMap<>(attempts);
+        copy.replaceAll((job, holders) -> List.copyOf(holders));
+        return copy;
     }
 
     /** Whether every run is over. */

@@ -56,11 +56,8 @@ public final class Cpu {
     private int busyCores;
     /** Virtual instant since when the machine is paused; -1 when it is not. */
     private long pausedAtNanos = -1;
-    /**
-     * Work takes this many times its nominal time; 1 is nominal, 2 half as fast. What the faults
-     * say.
-     */
-    private double slowFactor = 1;
+    /** What the faults leave of it. */
+    private Capacity capacity;
     /** Nominal work charged to the running task so far. */
     private long chargedNanos;
     /** Time for which tasks occupied a core since the machine was made, at its speed then. */
@@ -78,11 +75,20 @@ public final class Cpu {
         this.loop = loop;
         this.faults = faults;
         this.cores = cores;
+        this.capacity = new Capacity(cores, 1);
         this.costs = costs;
         this.modelled = costs.taskNanos() > 0;
         this.plain = !modelled;
         faults.onChange(this::faultsChanged);
     }
+
+    /**
+     * How much work is done.
+     *
+     * @param cores that take tasks, at least 1
+     * @param slowFactor work takes this many times its nominal time; 2 is half as fast
+     */
+    private record Capacity(int cores, double slowFactor) {}
 
     private record Waiting(LoopProcess process, Runnable task, long sinceNanos, long cause) {}
 
@@ -91,9 +97,14 @@ public final class Cpu {
         return costs;
     }
 
-    /** How many tasks run at once. */
+    /** How many tasks run at once while no core is lost. */
     public int cores() {
         return cores;
+    }
+
+    /** How many run at once now: what all {@link HostFault.LostCores} leave, at least 1. */
+    public int workingCores() {
+        return capacity.cores();
     }
 
     /** Tasks that wait for a core. */
@@ -118,7 +129,7 @@ public final class Cpu {
      * How many times its nominal time work takes now: what all {@link HostFault.SlowCpu} come to.
      */
     public double slowFactor() {
-        return slowFactor;
+        return capacity.slowFactor();
     }
 
     private void faultsChanged() {
@@ -127,8 +138,17 @@ public final class Cpu {
             factor *= slow.factor();
         }
         factor = Math.max(HostFault.FACTOR_MIN, Math.min(HostFault.FACTOR_MAX, factor));
-        if (factor != slowFactor) {
-            slowFactor = factor;
+        int working = cores;
+        for (HostFault.LostCores lost : faults.of(HostFault.LostCores.class)) {
+            working = Math.max(1, working - lost.count());
+        }
+        Capacity before = capacity;
+        capacity = new Capacity(working, factor);
+        if (working != before.cores()) {
+            loop.trace().fault(loop.nowNanos(), faults.host(), "cpu.cores", "" + working);
+            work();
+        }
+        if (factor != before.slowFactor()) {
             loop.trace().fault(loop.nowNanos(), faults.host(), "cpu.slow", "" + factor);
         }
         boolean pauses = faults.any(HostFault.Pause.class);
@@ -163,7 +183,8 @@ public final class Cpu {
     }
 
     private long scaled(long nanos) {
-        return slowFactor == 1 ? nanos : (long) (nanos * slowFactor);
+        double factor = slowFactor();
+        return factor == 1 ? nanos : (long) (nanos * factor);
     }
 
     /** Runs a task now or when a core is free. */
@@ -177,7 +198,7 @@ public final class Cpu {
             }
         } else if (waitsForItself(task)) {
             return;
-        } else if (isPaused() || busyCores >= cores || !backlog.isEmpty()) {
+        } else if (isPaused() || busyCores >= workingCores() || !backlog.isEmpty()) {
             long cause = loop.causes().now();
             backlog.add(new Waiting(process, task, loop.nowNanos(), cause));
         } else {
@@ -309,7 +330,7 @@ public final class Cpu {
 
     /** Starts waiting tasks while there are free cores. */
     private void work() {
-        while (!isPaused() && busyCores < cores && !backlog.isEmpty()) {
+        while (!isPaused() && busyCores < workingCores() && !backlog.isEmpty()) {
             Waiting next = backlog.poll();
             if (next.process().isAlive()) {
                 loop.causes().now(next.cause());

@@ -52,6 +52,20 @@ public sealed interface HostFault {
     }
 
     /**
+     * So many cores begin no task; what runs on them is finished. Several add up, and one core
+     * always stays.
+     *
+     * @param count at least 1
+     */
+    record LostCores(int count) implements HostFault {
+        public LostCores {
+            if (count < 1) {
+                throw new IllegalArgumentException("count must be at least 1, is " + count);
+            }
+        }
+    }
+
+    /**
      * A disk sync takes this long, in place of the disk's own latency. Of several, each sync takes
      * the longest that is drawn.
      */

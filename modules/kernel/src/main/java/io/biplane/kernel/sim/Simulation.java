@@ -270,6 +270,21 @@ public final class Simulation implements AutoCloseable {
         return stepped;
     }
 
+    /**
+     * Holds a property between two {@code run…} calls. That is no event, and leaves the trace as it
+     * is.
+     *
+     * @throws RunStopped with what {@code property} throws, as if an event had thrown it
+     */
+    public void check(Runnable property) {
+        try {
+            property.run();
+        } catch (RuntimeException | Error thrown) {
+            loop.fail(thrown);
+        }
+        throwIfFailed();
+    }
+
     private void runHooks() {
         try {
             for (int i = 0; i < afterEvent.size(); i++) {
@@ -330,6 +345,11 @@ public final class Simulation implements AutoCloseable {
     /** Whether machines are out of step: see {@link SimulationBuilder#drawnPhases}. */
     public boolean isDrawingPhases() {
         return drawingPhases;
+    }
+
+    /** Lets the points that keep clients waiting rest, or fire again: see {@link Buggify#calm}. */
+    public void calm(boolean isCalm) {
+        buggify.calm(isCalm);
     }
 
     /** How often each active point has fired; see {@link SimulationBuilder#buggify}. */

@@ -262,4 +262,15 @@ class CpuTest {
         assertThat(services.wallNanos()).isEqualTo(1_502 * MS + 990 * MS);
         assertThat(services.monotonicNanos()).isEqualTo(3_000 * MS);
     }
+
+    @Test
+    void when_coresAreLost_then_oneStaysAndTheQueueIsTakenUpWhenTheyAreBack() {
+        Host host = boot(HostSpec.defaults().cores(4).costs(new CostModel(1, 0, 0)));
+        host.begin(new HostFault.LostCores(2));
+        host.begin(new HostFault.LostCores(5));
+        offer(host, 6);
+        simulation.at(25 * MS, host::heal);
+        simulation.runUntil(1000 * MS);
+        assertThat(arrivedAtMillis).containsExactly(11L, 21L, 31L, 36L, 36L, 36L);
+    }
 }

@@ -28,6 +28,9 @@ final class PartialBatch {
     private final List<NodeId> order = new ArrayList<>();
     private final TreeSet<NodeId> asked = new TreeSet<>();
 
+    /** Who was asked in this round to pass the batch on to the leaseholder. */
+    private final List<NodeId> proxies = new ArrayList<>();
+
     /** Attempts of a write that were given up unanswered and may yet take effect; their ids. */
     private final TreeSet<Long> strays = new TreeSet<>();
 
@@ -102,6 +105,7 @@ final class PartialBatch {
     /** Begins a round. */
     void begin(Optional<NodeId> leaseholder, PeerHealth peers) {
         asked.clear();
+        proxies.clear();
         order.clear();
         List<NodeId> nodes = new ArrayList<>();
         for (ReplicaDescriptor replica : range.replicas()) {
@@ -128,6 +132,14 @@ final class PartialBatch {
 
     void asking(NodeId node) {
         asked.add(node);
+    }
+
+    boolean wasAskedToProxy(NodeId node) {
+        return proxies.contains(node);
+    }
+
+    void askingToProxy(NodeId node) {
+        proxies.add(node);
     }
 
     int failRound() {

@@ -142,12 +142,19 @@ final class PartialBatchSender {
         long attemptId = nextId++;
         attempts.add(new Attempts.Attempt(
                 attemptId, partial.id, partial.range().id(), target, nowNanos));
-        boolean mayProxy = knownLeaseholder(partial).filter(peers::isCutOff).isPresent()
+        boolean mayProxy = needsProxy(partial);
+        if (mayProxy) {
+            partial.askingToProxy(target);
+        }
+        outputs.add(new RouterOutput.Route(
+                partial.range().id(), target, partial.batch, attemptId, mayProxy));
+    }
+
+    private boolean needsProxy(PartialBatch partial) {
+        return knownLeaseholder(partial).filter(peers::isCutOff).isPresent()
                 && nodes.descriptor(nodes.self())
                         .filter(own -> own.binary().isAtLeast(PROXIES))
                         .isPresent();
-        outputs.add(new RouterOutput.Route(
-                partial.range().id(), target, partial.batch, attemptId, mayProxy));
     }
 
     /**
@@ -250,6 +257,11 @@ final class PartialBatchSender {
         } else if (holder.filter(partial::wasAsked).isPresent() && !peers.isCutOff(holder.get())) {
             // It refused in this round already: the lease is on its way. Give it time.
             pause(partial, nowNanos);
+        } else if (!asked.equals(nodes.self())
+                && !partial.wasAskedToProxy(asked)
+                && needsProxy(partial)) {
+            // It knows the holder, which was not known when it was asked: it may well reach it.
+            ask(partial, asked, nowNanos);
         } else {
             askNext(partial, nowNanos);
         }

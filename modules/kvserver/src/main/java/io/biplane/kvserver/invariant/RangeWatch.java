@@ -11,6 +11,7 @@ import io.biplane.raft.invariant.GroupInvariants;
 
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What is watched of one range. Owned by {@link SimulationInvariants}. */
 final class RangeWatch {
@@ -38,6 +39,9 @@ final class RangeWatch {
     Timestamp servedAt = Timestamp.ZERO;
     /** Highest time of those that none could have read; zero if there was none. */
     Timestamp servedBeyondLimit = Timestamp.ZERO;
+    /** Sequences of the leases under which members have changed. */
+    final TreeSet<Long> reconfigured = new TreeSet<>();
+
     /** Starts of each node's replica. */
     final TreeMap<NodeId, Long> lives = new TreeMap<>();
     /** Sequence of the lease in force at the point each replica has applied to. */

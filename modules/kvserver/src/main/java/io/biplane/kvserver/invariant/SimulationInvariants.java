@@ -5,7 +5,9 @@ import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -17,6 +19,8 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,10 +53,9 @@ public final class SimulationInvariants implements ReplicaObserver {
     private long checkCount;
 
     /** Times at which two replicas would have served while clocks were too far apart. */
-    private long beyondLimitCount;
+    private final List<BeyondLimit> beyondLimit = new ArrayList<>();
 
-    /** The first of them; empty while there is none. */
-    private Optional<BeyondLimit> beyondLimit = Optional.empty();
+    private Optional<String> differentRows = Optional.empty();
 
     /**
      * A range that two replicas served, or would have, while clocks were too far apart.
@@ -106,12 +109,12 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     /** How often more than one replica served or would have, while clocks were beyond the limit. */
     public long beyondLimitCount() {
-        return beyondLimitCount;
+        return beyondLimit.size();
     }
 
     /** The first such break; empty when there was none. */
     public Optional<BeyondLimit> beyondLimit() {
-        return beyondLimit;
+        return beyondLimit.stream().findFirst();
     }
 
     /**
@@ -125,10 +128,7 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     private void breaksBeyondLimit(RangeId range, UnaryOperator<String> told) {
-        beyondLimitCount++;
-        if (beyondLimit.isEmpty()) {
-            beyondLimit = Optional.of(new BeyondLimit(range, told));
-        }
+        beyondLimit.add(new BeyondLimit(range, told));
     }
 
     private RangeWatch watch(RangeId range) {
@@ -226,6 +226,7 @@ public final class SimulationInvariants implements ReplicaObserver {
         }
         if (command.trigger() instanceof Trigger.NewDescriptor change) {
             watch.sees(change.descriptor());
+            watch.reconfigured.add(command.leaseSequence());
         }
         if (command.trigger() instanceof Trigger.NewLease change) {
             watch.sequences.put(node, change.lease().sequence());
@@ -301,10 +302,43 @@ public final class SimulationInvariants implements ReplicaObserver {
         if (checkCount % SERVED_A_LOOK == 0) {
             checkAlone(range, watch, node, " serves ", lease.sequence());
         }
+        if (lease.kind() == LeaseKind.LEADER) {
+            checkFortified(watch, node, state);
+        }
         if (clocks.isBeyond(at)) {
             watch.servedBeyondLimit = watch.servedBeyondLimit.max(at);
         } else {
             watch.servedAt = watch.servedAt.max(at);
+        }
+    }
+
+    /**
+     * A leader lease rests on promises: while it is served under, the voters that are free to elect
+     * another leader are no quorum. They are asked themselves, not the leader. Whether they do
+     * elect one in time for a client to notice is a matter of luck.
+     *
+     * <p>Once members have changed, promises of earlier ones count too; that is left to the other
+     * checks.
+     */
+    private void checkFortified(RangeWatch watch, NodeId leader, RangeState state) {
+        int voters = 0;
+        int free = 0;
+        for (ReplicaDescriptor replica : state.descriptor().replicas()) {
+            if (replica.type() != ReplicaDescriptor.Type.VOTER) {
+                return;
+            }
+            voters++;
+            NodeId node = replica.node();
+            ServingProbe probe = node.equals(leader) ? null : watch.probes.get(node);
+            if (probe != null && probe.isFreeToVote() && !distrusted.contains(node)) {
+                free++;
+            }
+        }
+        if (2 * free > voters && !watch.reconfigured.contains(state.leaseSequence())) {
+            breaksServing(
+                    state.descriptor().id(),
+                    name -> leader + " serves " + name
+                            + " under a leader lease while a quorum is free to elect another leader");
         }
     }
 
@@ -358,9 +392,15 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     /**
      * Replicas that have applied the same entries and hold other rows: the first found, in words.
-     * Reads all that is stored, so it is asked once, at the end.
+     * Reads all that is stored, so it is asked seldom: when faults are healed, and at the end. What
+     * was found once stays found.
      */
     public Optional<String> differentRows() {
+        differentRows = differentRows.or(this::compareRows);
+        return differentRows;
+    }
+
+    private Optional<String> compareRows() {
         for (Map.Entry<RangeId, RangeWatch> entry : ranges.entrySet()) {
             TreeMap<Long, NodeId> holders = new TreeMap<>();
             TreeMap<Long, Long> checksums = new TreeMap<>();

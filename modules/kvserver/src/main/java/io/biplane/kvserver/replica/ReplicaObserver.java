@@ -66,6 +66,11 @@ public interface ReplicaObserver {
             return false;
         }
 
+        /** Whether no promise to a fortified leader keeps it from electing another one now. */
+        default boolean isFreeToVote() {
+            return false;
+        }
+
         /** What it holds; empty before it has anything. */
         default Optional<Rows> rows() {
             return Optional.empty();

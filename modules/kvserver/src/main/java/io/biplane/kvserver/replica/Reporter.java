@@ -67,6 +67,11 @@ final class Reporter {
             }
 
             @Override
+            public boolean isFreeToVote() {
+                return !group.core().isFortified();
+            }
+
+            @Override
             public Optional<ReplicaObserver.Rows> rows() {
                 return group.state().flatMap(Reporter.this::rows);
             }

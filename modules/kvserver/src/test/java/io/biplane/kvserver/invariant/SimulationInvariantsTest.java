@@ -13,6 +13,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -249,5 +251,37 @@ class SimulationInvariantsTest {
                 return Optional.of(new ReplicaObserver.Rows(index, checksum));
             }
         };
+    }
+
+    /** Nobody else has a lease, or has served: the promises alone tell. */
+    @ParameterizedTest
+    @CsvSource({"3, 1, false", "3, 2, true", "4, 2, false", "5, 2, false", "5, 3, true"})
+    void when_aQuorumIsFreeToVote_then_servingUnderALeaderLeaseIsABug(
+            int voters, int free, boolean isBug) {
+        clocks(20, 20, 20);
+        List<ReplicaDescriptor> replicas = new ArrayList<>();
+        for (int node = 1; node <= voters; node++) {
+            replicas.add(
+                    new ReplicaDescriptor(new NodeId(node), node, ReplicaDescriptor.Type.VOTER));
+            watch.started(new RangeId(1), new NodeId(node), new Voter(node <= 1 + free));
+        }
+        RangeState state = new RangeState(
+                new AppliedState(1, 1, 1, 0),
+                new RangeDescriptor(
+                        new RangeId(1), new Span(Key.MIN, Key.MAX), 1, replicas, voters + 1),
+                Optional.of(new Lease(LeaseKind.LEADER, FIRST, 1, at(10), Timestamp.ZERO, 1)));
+        if (isBug) {
+            assertThatThrownBy(() -> watch.serves(FIRST, state, at(20)))
+                    .hasMessageContaining("a quorum is free");
+        } else {
+            assertThatCode(() -> watch.serves(FIRST, state, at(20))).doesNotThrowAnyException();
+        }
+    }
+
+    private record Voter(boolean isFreeToVote) implements ReplicaObserver.ServingProbe {
+        @Override
+        public long servesUnderSequence() {
+            return 0;
+        }
     }
 }

@@ -413,6 +413,11 @@ public final class RaftCore {
         return s.self;
     }
 
+    /** Whether a promise keeps this replica from electing anybody else than its leader. */
+    public boolean isFortified() {
+        return s.fortification.isSupportingAnother();
+    }
+
     public long term() {
         return s.term;
     }

@@ -106,7 +106,7 @@ public final class PathPicture {
             case QUEUE, CONNECT, REFUSED, LEASE, LATCH, PROPOSE, PROCESSOR -> "#ffd08a";
             case SEND, SESSION, HELP, FLOW, ROUTE, ASK, EVALUATE, ANSWER, RESULT -> "#a9d1ff";
             case READ, SYNC, QUORUM -> "#b2e2bd";
-            case MORE -> "#e2e2e2";
+            case THINK, MORE -> "#e2e2e2";
         };
     }
 }

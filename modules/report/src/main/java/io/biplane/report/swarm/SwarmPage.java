@@ -93,6 +93,7 @@ final class SwarmPage {
         html.append(
                 "<code>failures/</code>. * it took another course there: a fault of the simulator. ");
         html.append("? it was not run again.</p>\n");
+        failures.forEach((failure, runs) -> shared("those that broke " + failure, runs));
     }
 
     private static String mark(SwarmRun run) {
@@ -215,6 +216,21 @@ final class SwarmPage {
             html.append("</td></tr>\n");
         }
         html.append("</table></div>\n");
+        shared("these", swarm.worst(WORST_COUNT));
+    }
+
+    private void shared(String which, List<SwarmRun> runs) {
+        String traits = swarm.sharedBy(runs).entrySet().stream()
+                .map(trait -> trait.getKey() + " (" + trait.getValue().count() + " of all "
+                        + trait.getValue().total() + " runs)")
+                .collect(Collectors.joining(", "));
+        if (runs.size() > 1 && !traits.isEmpty()) {
+            html.append("<p>In each of ")
+                    .append(Svg.escape(which))
+                    .append(": ")
+                    .append(traits)
+                    .append(".</p>\n");
+        }
     }
 
     private void files() {

@@ -84,7 +84,7 @@ class VisibleFaultsTest {
                 scenario: all faults
                 clusters: { e: { nodes: 5, storage: heap, virtual_clusters: { main: {} } } }
                 load: { kv: { workload: kv, clients: 5, rate: 20/s, keys: 10 } }
-                horizon: 14s
+                horizon: 15s
                 timeline:
                 """ + String.join("\n", steps);
         ScenarioFile file = ScenarioFile.parse("all.yaml", text, Overrides.NONE);

@@ -3,6 +3,7 @@ package io.biplane.scenario.language;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.bind.StepIds;
 import io.biplane.scenario.language.grammar.BuggifyPoints;
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
@@ -12,6 +13,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Fork;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,10 @@ final class SwarmDraw {
 
     private final Tree file;
     private final List<Long> seeds;
+
+    /** Its seed draws conditions, and the steps that may fire before it. */
+    private final Optional<Fork> fork;
+
     private final List<KeyPath> compared;
     private final List<Change> changes = new ArrayList<>();
 
@@ -61,11 +67,13 @@ final class SwarmDraw {
             new Knob("timings.raft_log_truncation_threshold", List.of("4KiB")),
             new Knob("cache", List.of("1MiB")),
             new Knob("version", List.of("24.1")),
+            new Knob(ScenarioKeys.EXPLORE_INTERLEAVINGS.name(), List.of("true")),
             new Knob(ScenarioKeys.BUGGIFY.name(), List.of(BuggifyPoints.DRAWN)));
 
     private SwarmDraw(Tree file, List<Long> seeds) {
         this.file = file;
         this.seeds = seeds;
+        this.fork = Forks.of(file);
         this.compared =
                 file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
                         .map(KeyPath::parse)
@@ -134,16 +142,49 @@ final class SwarmDraw {
                                 shape.word().equals(verb) && shape.facts().fault());
     }
 
-    private void omissions() {
-        List<Tree> all = steps(file).stream().filter(SwarmDraw::mayGo).toList();
-        List<String> gone = new ArrayList<>(
-                ids(all).stream().filter(id -> chance("omit." + id)).toList());
+    /** Single steps above a mark are the way to it. */
+    private List<Tree> omissible() {
+        List<Tree> steps = new ArrayList<>();
+        for (Tree step : steps(file)) {
+            if (Forks.markOf(step).isPresent()) {
+                steps.removeIf(above -> above.at(StepKeys.EVERY.name()).isEmpty());
+            } else if (mayGo(step)) {
+                steps.add(step);
+            }
+        }
+        return steps;
+    }
+
+    private static List<String> gone(List<Tree> all, List<Long> seeds) {
+        List<String> gone = new ArrayList<>(ids(all).stream()
+                .filter(id -> random("omit." + id, seeds).chance(0.5))
+                .toList());
         // What waits for another step may never come; a seed without any fault would tell nothing.
         List<String> firm = ids(all.stream()
                 .filter(step -> step.at(StepKeys.AFTER.name()).isEmpty())
                 .toList());
         if (!firm.isEmpty() && gone.containsAll(firm)) {
-            gone.remove(firm.get(random("omit").nextInt(firm.size())));
+            gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
+        }
+        return gone;
+    }
+
+    /** Who draws what all seeds share, where they share anything. */
+    private List<Long> shared() {
+        return fork.map(at -> List.of(at.seed())).orElse(seeds);
+    }
+
+    private boolean isBehindFork(Tree step) {
+        return fork.filter(at -> Forks.isBehind(step, at)).isPresent();
+    }
+
+    private void omissions() {
+        List<Tree> all = omissible();
+        List<String> gone = gone(all, shared());
+        if (!seeds.equals(shared())) {
+            List<Tree> own = all.stream().filter(this::isBehindFork).toList();
+            gone.removeAll(ids(own));
+            gone.addAll(gone(own, seeds));
         }
         List<Tree> omitted = new ArrayList<>(file.at(ScenarioKeys.OMIT.name())
                 .map(written ->
@@ -165,7 +206,7 @@ final class SwarmDraw {
             String id = StepIds.written(step).orElse("");
             for (String key : List.of(StepKeys.EVERY.name(), StepKeys.FOR.name())) {
                 String path = TIMELINE + "." + id + "." + key;
-                int part = random(path).nextInt(3);
+                int part = random(path, isBehindFork(step) ? seeds : shared()).nextInt(3);
                 step.at(key)
                         .filter(value -> part < 2)
                         .flatMap(value -> half(value, part == 0))
@@ -192,7 +233,7 @@ final class SwarmDraw {
 
     private void knobs() {
         for (Knob knob : KNOBS) {
-            SimRandom random = random(knob.path());
+            SimRandom random = random(knob.path(), shared());
             boolean isWanted = random.chance(0.5);
             String value = knob.values().get(random.nextInt(knob.values().size()));
             if (isWanted && !isWritten(KeyPath.parse(knob.path()))) {
@@ -244,11 +285,7 @@ final class SwarmDraw {
         return new Tree.Scalar(text, true, file.position());
     }
 
-    private boolean chance(String name) {
-        return random(name).chance(0.5);
-    }
-
-    private SimRandom random(String name) {
+    private static SimRandom random(String name, List<Long> seeds) {
         int last = seeds.size() - 1;
         while (last > 0 && !draws(seeds.get(last), name)) {
             last--;

@@ -2,6 +2,8 @@ package io.biplane.scenario.model;
 
 import io.biplane.settings.kv.KvConfig;
 
+import java.util.Optional;
+
 /**
  * What the cluster runs on.
  *
@@ -11,6 +13,8 @@ import io.biplane.settings.kv.KvConfig;
  * @param timings of every node, the clocks' limits among them
  * @param processes how long nodes take to start, and how clients find them
  * @param lockstep whether all machines start together and do everything in step
+ * @param exploresInterleavings whether the order of actors that are ready at one instant is drawn
+ * @param fork empty when the run's own seed draws everything
  */
 public record Environment(
         NetworkSpec network,
@@ -18,4 +22,6 @@ public record Environment(
         DiskSpec disk,
         KvConfig timings,
         ProcessSpec processes,
-        boolean lockstep) {}
+        boolean lockstep,
+        boolean exploresInterleavings,
+        Optional<Fork> fork) {}

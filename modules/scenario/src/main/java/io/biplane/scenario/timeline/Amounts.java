@@ -39,11 +39,24 @@ public final class Amounts {
         return (nanos < 0 ? "" : "+") + duration(nanos);
     }
 
-    /** {@code 80ms}, or {@code 1ms..3ms}. */
-    static String latency(Latency.Uniform latency) {
-        return latency.minNanos() == latency.maxNanos()
-                ? duration(latency.minNanos())
-                : duration(latency.minNanos()) + ".." + duration(latency.maxNanos());
+    /** {@code 80ms}, {@code 1ms..3ms}, {@code exponential(10ms)}. */
+    static String latency(Latency latency) {
+        if (latency instanceof Latency.Normal normal) {
+            return "normal(" + duration(normal.meanNanos()) + " +- "
+                    + duration(normal.deviationNanos()) + ")";
+        }
+        if (latency instanceof Latency.Exponential) {
+            return "exponential(" + duration(latency.meanNanos()) + ")";
+        }
+        if (latency instanceof Latency.Bimodal two) {
+            return duration(two.usualNanos()) + " or " + duration(two.otherNanos()) + " in "
+                    + share(two.otherFraction());
+        }
+        if (latency instanceof Latency.Uniform even) {
+            return duration(even.minNanos())
+                    + (even.minNanos() == even.maxNanos() ? "" : ".." + duration(even.maxNanos()));
+        }
+        return duration(((Latency.Fixed) latency).nanos());
     }
 
     /** Without a needless {@code .0}. */

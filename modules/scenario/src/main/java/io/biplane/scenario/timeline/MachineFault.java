@@ -58,7 +58,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code slow_disk}: each sync takes this long. */
-    record SlowDisk(List<Target> nodes, Latency.Uniform sync) implements MachineFault {
+    record SlowDisk(List<Target> nodes, Latency sync) implements MachineFault {
         public static final VerbFacts FACTS =
                 new VerbFacts("slow_disk", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -191,6 +191,26 @@ public sealed interface MachineFault extends Verb {
         @Override
         public String label(List<List<String>> names) {
             return labelled(names, ",") + " by " + word(damage) + " in " + word(store);
+        }
+    }
+
+    /** {@code lose_cores}: so many cores of each machine do no work; one always does. */
+    record LoseCores(List<Target> nodes, int cores) implements MachineFault {
+        public static final VerbFacts FACTS =
+                new VerbFacts("lose_cores", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
+
+        public LoseCores {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return labelled(names, ",") + " by " + cores;
         }
     }
 

@@ -163,7 +163,7 @@ public sealed interface NetworkFault extends Verb {
     record SlowNetwork(
             List<Target> from,
             List<Target> to,
-            Latency.Uniform extra,
+            Latency extra,
             double lossFraction,
             long burstNanos,
             long bytesPerSecond)
@@ -188,7 +188,7 @@ public sealed interface NetworkFault extends Verb {
 
         @Override
         public String label(List<List<String>> names) {
-            String slower = extra.maxNanos() == 0 ? "" : " by " + Amounts.latency(extra);
+            String slower = extra.isZero() ? "" : " by " + Amounts.latency(extra);
             String lossy = lossFraction == 0 ? "" : " with loss " + Amounts.share(lossFraction);
             String bursts = burstNanos == 0 ? "" : " in bursts";
             String narrow = bytesPerSecond == 0 ? "" : " at " + Amounts.bandwidth(bytesPerSecond);

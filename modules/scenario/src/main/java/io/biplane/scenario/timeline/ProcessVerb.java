@@ -83,6 +83,32 @@ public sealed interface ProcessVerb extends Verb {
         }
     }
 
+    /**
+     * {@code move_node}: a node's machine is switched off, and the node starts from its disk on a
+     * spare one, under that one's address.
+     *
+     * @param to the spare machine
+     */
+    record MoveNode(Target node, Target to) implements ProcessVerb {
+        public static final VerbFacts FACTS =
+                new VerbFacts("move_node", VerbFacts.Course.WORKS, false, VerbFacts.Effect.BOOTS);
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public List<Target> nodes() {
+            return List.of(node);
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return labelled(names, ",") + " to " + to;
+        }
+    }
+
     /** {@code stop}: SIGTERM; drains, then the process ends. */
     record Stop(List<Target> nodes) implements ProcessVerb {
         public static final VerbFacts FACTS =

@@ -12,7 +12,7 @@ import java.util.Optional;
  * {@code for}, {@code heal} or {@code resume}), every other at once.
  */
 public sealed interface Verb
-        permits ProcessVerb, AdminVerb, MachineFault, NetworkFault, ClientFault, Remedy {
+        permits ProcessVerb, AdminVerb, MachineFault, NetworkFault, ClientFault, Remedy, MarkVerb {
     /** What holds of the verb whatever its keys say. */
     VerbFacts facts();
 

@@ -37,7 +37,7 @@ class CommittedReferenceTest {
                 The key `buggify` of a scenario says which points are active: `none` (the default), `drawn` (a quarter of them, by the seed), `all`, or their names. A [swarm](swarm.md) draws them for half of its seeds, and its summary says in how many runs each was active, and fired.
                 [`biplane shrink`](shrink.md) leaves out those that a failure does not need.
 
-                An active point fires by its own chance each time the code passes it. Why it is done so: [decision 0297](decisions/0297-buggify-points.md). This page is generated (`-Dgolden.rewrite=true`).
+                An active point fires by its own chance each time the code passes it. Those that can cost a range its lease or its leader rest from a `heal` of everything, or a quiet window, until the next fault. Why it is done so: [decision 0297](decisions/0297-buggify-points.md). This page is generated (`-Dgolden.rewrite=true`).
 
                 | point | chance | what happens |
                 | --- | --- | --- |
@@ -48,7 +48,7 @@ class CommittedReferenceTest {
                     "| `%s` | %.0f%% | %s |%n",
                     point.word(),
                     100 * point.chance(),
-                    point.summary()));
+                    point.summary() + (point.isDisruptive() ? "; rests when all is healed" : "")));
         }
         Golden.check(SampleScenarios.ROOT.resolve("docs/buggify.md"), page.toString());
     }

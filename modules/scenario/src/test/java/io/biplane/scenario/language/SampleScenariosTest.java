@@ -1,6 +1,7 @@
 package io.biplane.scenario.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
@@ -8,6 +9,7 @@ import io.biplane.scenario.model.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -64,5 +66,30 @@ class SampleScenariosTest {
 
     private static String withoutMarks(List<Scenario> scenarios) {
         return scenarios.toString().replaceAll("position=[^\\s,\\]]*", "");
+    }
+
+    /** Each of these was refused for a default that the copy writes out. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "clusters: { e: { nodes: 1 } }",
+                "clusters: { e: { nodes: 2 } }",
+                "clusters: { e: { nodes: 1, replication: 1, localities: { n1: { region: far, zone: a } } } }"
+            })
+    void when_aDefaultDoesNotFitTheCluster_then_theCopyIsValidAllTheSame(String keys)
+            throws Exception {
+        String copy = ScenarioFile.parse("a.yaml", "scenario: s\n" + keys, Overrides.NONE)
+                .expanded(1);
+        assertThat(ScenarioFile.parse("a.yaml", copy, Overrides.NONE).expanded(1))
+                .isEqualTo(copy);
+    }
+
+    /** The default of max_offset was blamed, at a place that is in no file. */
+    @Test
+    void when_aTimingDoesNotFitADefault_then_whatWasWrittenIsBlamed() {
+        String text = "scenario: s\nclusters: { e: { nodes: 3 } }\n"
+                + "timings: { store_liveness_heartbeat: 2800ms }";
+        assertThatThrownBy(() -> ScenarioFile.parse("a.yaml", text, Overrides.NONE))
+                .hasMessageStartingWith("a.yaml:3:38: store_liveness_heartbeat cannot be 2.8s");
     }
 }

@@ -231,7 +231,7 @@ public final class Reasons {
             case LATCH -> latch(step);
             case REFUSED -> refused(step);
             case LEASE -> onItsWay(step);
-            case QUEUE, MORE -> one(step, Kind.BACKLOG, "its client was busy");
+            case QUEUE, THINK, MORE -> one(step, Kind.BACKLOG, "its client was busy");
         };
     }
 

@@ -9,5 +9,7 @@ public enum ClientStage implements Stage {
     /** It has a session; about its node. */
     CONNECTED,
     /** It has sent a statement; about the session's node. */
-    SEND
+    SEND,
+    /** It waits between two statements of a transaction, as its workload says. */
+    THINK
 }

@@ -109,9 +109,11 @@ final class Connection {
         return state.node;
     }
 
+    /** Whether it is about the node of the session, or of the try that is under way. */
     boolean concerns(PeerLost peer) {
-        return isReady() && peer.host().equals(state.node)
-                || peer.host().equals(state.node) && peer.service().equals(ConnectProtocol.SERVICE);
+        return state.relay.isPresent()
+                && peer.host().equals(state.node)
+                && (isReady() || peer.service().equals(ConnectProtocol.SERVICE));
     }
 
     /** Gives the session up, if there is one. */
@@ -136,6 +138,16 @@ final class Connection {
                 new LoadBalancer.Pick(config.address(), avoid, state.attempt, picks);
         services.transport().send(config.balancer(), LoadBalancer.SERVICE, pick);
         timers.startSingleTimer("connect", new Again(state.attempt, avoid), CONNECT_TIMEOUT);
+    }
+
+    /**
+     * Nobody listens at the node that is being connected to. The next try waits as after any
+     * refusal: the balancer names dead nodes until its health checks have failed.
+     */
+    void failed() {
+        String avoid = state.node;
+        close();
+        timers.startSingleTimer("connect", new Again(state.attempt, avoid), pause.next());
     }
 
     /**

@@ -321,6 +321,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             goOn(pending, statement);
         } else if (next instanceof Step.Think think) {
             running = Optional.of(pending.goingOn(think.next()));
+            services.reached(ClientStage.THINK, config.name(), "");
             timers.startSingleTimer(Thought.INSTANCE, Thought.INSTANCE, think.time());
             watchOldest();
         } else {
@@ -388,8 +389,13 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     }
 
     private Behavior<Command> onPeerLost(PeerLost peer) {
-        if (connection.concerns(peer)) {
+        if (!connection.concerns(peer)) {
+            return this;
+        }
+        if (connection.isReady() || phase == Phase.ENDED) {
             onConnectionGone(false, "08006");
+        } else {
+            connection.failed();
         }
         return this;
     }

@@ -144,8 +144,7 @@ public final class SimCluster {
         Host host = sim.addHost(ours.hostName(), spec(ours));
         observer.add(host.name(), Optional.empty());
         SimNode added = new SimNode(this, ours, host, newestBinary());
-        joins(added);
-        spare.add(host.name());
+        becomesSpare(added);
         nodes.put(host.name(), added);
         return added;
     }
@@ -153,6 +152,12 @@ public final class SimCluster {
     /** Whoever begins on this machine's empty disk has to join the cluster. */
     void joins(SimNode node) {
         joining.add(node.name());
+    }
+
+    /** A machine with an empty disk, on which nothing starts until somebody says so. */
+    void becomesSpare(SimNode machine) {
+        joins(machine);
+        spare.add(machine.name());
     }
 
     /** What an operator installs on a new machine: it may join whatever version is active. */

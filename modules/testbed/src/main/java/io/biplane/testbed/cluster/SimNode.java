@@ -76,14 +76,14 @@ public final class SimNode {
 
     /**
      * Puts the disk of another machine into this one: the next process here is that node, under
-     * this machine's address. The other machine is left with an empty disk.
+     * this machine's address. The other machine is a spare one then, with an empty disk.
      *
      * @throws IllegalStateException while a process runs on either
      */
     public void takeDiskOf(SimNode other) {
         host.takeDiskOf(other.host);
         cluster.joins(this);
-        cluster.joins(other);
+        cluster.becomesSpare(other);
     }
 
     /** The machine: pause, resume, disk, clock, CPU. */

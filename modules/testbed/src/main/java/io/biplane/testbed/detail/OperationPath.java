@@ -109,6 +109,8 @@ public record OperationPath(
         PROCESSOR("waits for a processor of"),
         /** The result travels to the client. */
         RESULT("on the way to the client"),
+        /** The client takes its time between two statements. */
+        THINK("waits while the client thinks"),
         /** Too much happened to be kept: more of what stands before and after. */
         MORE("goes on like this");
 

@@ -187,15 +187,14 @@ public final class Faults {
                                     ? bottleneck.pass(packet)
                                     : PacketVerdict.PASS));
         }
-        Latency.Uniform extra = impairment.extra();
-        if (extra.maxNanos() > 0 || rules.isEmpty()) {
+        Latency extra = impairment.extra();
+        if (!extra.isZero() || rules.isEmpty()) {
             SimRandom random = random("slow_network");
             rules.add(network()
                     .add(
                             name,
                             packet -> isAcross.test(packet.from(), packet.to())
-                                    ? PacketVerdict.delay(
-                                            random.between(extra.minNanos(), extra.maxNanos()))
+                                    ? PacketVerdict.delay(extra.draw(random))
                                     : PacketVerdict.PASS));
         }
         return begun("slow_network " + one + " | " + other, rules)

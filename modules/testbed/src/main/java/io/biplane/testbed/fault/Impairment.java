@@ -12,4 +12,4 @@ import io.biplane.base.random.Latency;
  * @param bytesPerSecond what passes from one machine to another; 0 for as much as before
  */
 public record Impairment(
-        Latency.Uniform extra, double lossFraction, long burstNanos, long bytesPerSecond) {}
+        Latency extra, double lossFraction, long burstNanos, long bytesPerSecond) {}

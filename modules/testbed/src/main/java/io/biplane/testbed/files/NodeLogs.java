@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * as lines of their own, their changes of state.
  */
 public final class NodeLogs implements AutoCloseable {
-    /** Akka draws the uid of an actor at random. */
+    /** Akka draws the uid of a message adapter at random. */
     private static final Pattern ACTOR_UID = Pattern.compile("(Actor\\[[^]#]*)#-?[0-9]+]");
 
     /** The logs of the run that a thread makes. */

@@ -143,8 +143,8 @@ final class MachineLanes {
             if (cpu.slowFactor() != 1) {
                 String detail = String.format(Locale.ROOT, "%.0f times slower", cpu.slowFactor());
                 processors.begin(host.name(), "SLOW", detail, atNanos);
-            } else if (nanos > 0 && charged >= BUSY_SHARE * nanos * cpu.cores()) {
-                long percent = Math.min(100, charged * 100 / (nanos * cpu.cores()));
+            } else if (nanos > 0 && charged >= BUSY_SHARE * nanos * cpu.workingCores()) {
+                long percent = Math.min(100, charged * 100 / (nanos * cpu.workingCores()));
                 processors.begin(
                         host.name(), "BUSY", percent / 10 * 10 + " % and more", lookedAtNanos);
             } else {

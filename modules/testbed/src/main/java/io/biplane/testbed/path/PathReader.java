@@ -94,6 +94,7 @@ final class PathReader {
                         case CONNECT -> Part.CONNECT;
                         case CONNECTED -> Part.QUEUE;
                         case SEND -> Part.SEND;
+                        case THINK -> Part.THINK;
                     });
         } else if (mark.stage() instanceof SqlStage stage) {
             isInFlow = stage == SqlStage.FLOW_WORK;
@@ -146,7 +147,7 @@ final class PathReader {
             case ASK -> SimClusters.beside(mark.host(), ((Asked) mark.about()).target());
             case HELP -> SimClusters.beside(mark.host(), ((Given) mark.about()).node());
             case CONNECT, SEND -> mark.about().toString();
-            case QUEUE, SESSION, ROUTE, ANSWER, RESULT, MORE -> "";
+            case QUEUE, SESSION, ROUTE, ANSWER, RESULT, THINK, MORE -> "";
         };
     }
 

@@ -64,6 +64,7 @@ final class FaultVerbs {
         table.add(MachineFault.TornTail.class, this::tearTails);
         table.add(MachineFault.DamageDisk.class, this::damageDisk);
         table.add(MachineFault.SlowCpu.class, this::slowCpu);
+        table.add(MachineFault.LoseCores.class, this::loseCores);
         table.add(ClientFault.PauseClients.class, this::pauseClients);
         table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
         table.add(MachineFault.ClockJump.class, this::jumpClock);
@@ -217,6 +218,10 @@ final class FaultVerbs {
 
     void slowCpu(MachineFault.SlowCpu slow, Firing firing) {
         onMachines(new HostFault.SlowCpu(slow.factor()), firing);
+    }
+
+    void loseCores(MachineFault.LoseCores lost, Firing firing) {
+        onMachines(new HostFault.LostCores(lost.cores()), firing);
     }
 
     void pause(MachineFault.Pause verb, Firing firing) {

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -53,6 +54,7 @@ final class LastingFaults {
     void addTo(VerbTable table) {
         table.add(Remedy.Heal.class, this::heal);
         table.add(Remedy.Resume.class, this::resume);
+        table.add(MarkVerb.class, (mark, firing) -> firing.progress().complete());
     }
 
     /** A fault is in force, until somebody ends it. */
@@ -83,6 +85,7 @@ final class LastingFaults {
             endNamed(heal.stepId().get(), firing);
             firing.progress().complete();
         } else {
+            world.compareRows();
             endAll();
             selfEnded.bringBack(
                     selfEnded.since(0, List.of()),
@@ -166,8 +169,9 @@ final class LastingFaults {
         firing.progress().complete();
     }
 
-    /** Ends every lasting fault. */
+    /** Ends every lasting fault; it is calm until the next one. */
     void endAll() {
+        world.simulation().calm(true);
         List.copyOf(lasting.values()).forEach(fault -> fault.fault().end());
     }
 

@@ -47,6 +47,7 @@ final class NodeVerbs {
         table.add(ProcessVerb.Restart.class, this::restart);
         table.add(ProcessVerb.Stop.class, this::stop);
         table.add(ProcessVerb.AddNode.class, this::addNode);
+        table.add(ProcessVerb.MoveNode.class, this::moveNode);
         table.add(ProcessVerb.UpgradeBinary.class, this::upgrade);
         table.add(ProcessVerb.Rollback.class, this::rollback);
         table.add(ProcessVerb.Kill.class, this::kill);
@@ -165,6 +166,25 @@ final class NodeVerbs {
                 0,
                 (node, next) -> boot(node, Optional.empty(), firing, next),
                 firing.progress()::complete);
+    }
+
+    void moveNode(ProcessVerb.MoveNode verb, Firing firing) {
+        SimNode from = nodes(firing).get(0);
+        SimNode to = world.clusters().node(verb.to().toString());
+        List<SimNode> taken = world.clusters().nodes();
+        String obstacle = firing.nodes().size() > 1
+                ? "one machine takes one node, not " + firing.nodes().size()
+                : taken.contains(to)
+                        ? to.name() + " has a node already"
+                        : taken.contains(from) ? "" : from.name() + " has no node";
+        if (!obstacle.isEmpty()) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, obstacle);
+            firing.progress().complete();
+            return;
+        }
+        from.powerOff();
+        to.takeDiskOf(from);
+        boot(to, Optional.of(from.binary()), firing, firing.progress()::complete);
     }
 
     /** Complete when no replica is left on the nodes and their records say that they are gone. */

@@ -190,6 +190,7 @@ final class VariantRun implements AutoCloseable {
 
     private VariantResult runFromZero(Driver driver) {
         long zero = simulation().nowNanos();
+        world.forkAfter(zero);
         recorder.startAt(zero);
         messages.startAt(zero);
         TargetResolver targets = targets();
@@ -258,7 +259,11 @@ final class VariantRun implements AutoCloseable {
                 new StepWatch(observer, messages),
                 zero);
         timeline.start();
-        timeline.keep(scenario.budget().quiet(), health(targets)::atEndOf);
+        ClusterHealth health = health(targets);
+        timeline.keep(scenario.budget().quiet(), window -> {
+            world.compareRows();
+            return health.atEndOf(window);
+        });
         return timeline;
     }
 
@@ -397,6 +402,9 @@ final class VariantRun implements AutoCloseable {
             if (goesOn) {
                 seconds.reached(at, loads.samples());
                 rows.reached(at, loads.samples());
+            }
+            if (at % SECOND_NANOS == 0) {
+                world.sweep();
             }
             if (at % PROGRESS_NANOS == 0) {
                 observer.progress(scenario, at);

@@ -242,6 +242,9 @@ final class VerbExecutor {
                         StepOutcome.Ending.OVERLAPPED,
                         "it began while step " + other + " was in force there"));
         healCount += verb instanceof Remedy.Heal heal && heal.stepId().isEmpty() ? 1 : 0;
+        if (verb.facts().fault()) {
+            world.simulation().calm(false);
+        }
         guard.begins(verb, firing.sides());
         table.begin(firing);
     }

@@ -8,6 +8,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ProcessSpec;
@@ -57,7 +58,8 @@ final class World {
     World(Plan plan, OperationListener listener) {
         this.scenario = plan.scenario();
         this.simulation = Simulation.builder()
-                .seed(scenario.seed())
+                .seed(scenario.environment().fork().map(Fork::seed).orElse(scenario.seed()))
+                .exploreInterleavings(scenario.environment().exploresInterleavings())
                 .stopOnBugs(true)
                 .drawnPhases(!scenario.environment().lockstep())
                 .codecs(ClusterWire.CODECS)
@@ -121,6 +123,32 @@ final class World {
                 ? 0
                 : simulation.random("scenario.zero").nextLong(periodNanos);
         simulation.runFor(SETTLE_NANOS + phaseNanos);
+    }
+
+    /**
+     * Has the run's own seed draw from its fork on, if it has one.
+     *
+     * @param zeroNanos the run's zero
+     */
+    void forkAfter(long zeroNanos) {
+        scenario.environment()
+                .fork()
+                .filter(fork -> fork.seed() != scenario.seed())
+                .ifPresent(fork -> simulation.at(
+                        zeroNanos + fork.atNanos(), () -> simulation.reseed(scenario.seed())));
+    }
+
+    /** Holds what no single event shows: that of each range at most one replica would serve. */
+    void sweep() {
+        simulation.check(
+                () -> clusters.all().forEach(cluster -> cluster.invariants().sweep()));
+    }
+
+    /**
+     * Compares the rows of all replicas now, before later writes and snapshots cover a difference.
+     */
+    void compareRows() {
+        clusters.all().forEach(cluster -> cluster.invariants().differentRows());
     }
 
     /** Which nodes ended themselves while the cluster was set up, and why. */

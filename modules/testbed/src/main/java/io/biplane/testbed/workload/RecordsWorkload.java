@@ -117,7 +117,9 @@ public final class RecordsWorkload implements Workload {
     @Override
     public ClientOperation next(int client, long number, SimRandom random) {
         ClientOperation next = draw(client, number, random);
-        return options.schemaChangePercent == 0 ? next : next.unless(UNDEFINED_TABLE, List.of());
+        return options.schemaChangePercent == 0 || next.refusals().containsKey(UNDEFINED_TABLE)
+                ? next
+                : next.unless(UNDEFINED_TABLE, List.of());
     }
 
     private ClientOperation draw(int client, long number, SimRandom random) {
@@ -256,7 +258,7 @@ public final class RecordsWorkload implements Workload {
 
     /**
      * Likewise, statement by statement, and then its index: which cannot be made any more when
-     * somebody was quick to insert a row.
+     * somebody was quick to insert a row, or to drop the table again. It was replaced all the same.
      */
     private ClientOperation replaceStepByStep() {
         Step.Statement index = new Step.Statement(
@@ -265,7 +267,8 @@ public final class RecordsWorkload implements Workload {
                 made -> DONE);
         return ClientOperation.oneByOne(
                         "ddl", "table", dropping(created(1, options.hasIndex ? index : DONE)))
-                .unless(NOT_SUPPORTED, "table");
+                .unless(NOT_SUPPORTED, "table")
+                .unless(UNDEFINED_TABLE, "table");
     }
 
     private Step.Statement dropping(Step next) {

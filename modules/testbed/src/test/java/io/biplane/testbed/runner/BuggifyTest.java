@@ -3,18 +3,17 @@ package io.biplane.testbed.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.driven.Driver;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -46,16 +45,12 @@ class BuggifyTest {
             """;
 
     private static VariantResult run(long seed) throws Exception {
-        return run(AWAY, seed);
+        return run(AWAY, seed, Driver.TO_HORIZON);
     }
 
-    private static VariantResult run(String text, long seed) throws Exception {
+    private static VariantResult run(String text, long seed, Driver driver) throws Exception {
         ScenarioFile file = ScenarioFile.parse("away.yaml", text, Overrides.NONE);
-        RunHeader header = new RunHeader(file.scenarios(seed), "away.yaml", "test", List.of());
-        return new BiplaneEngine()
-                .run(RunRequest.measuring(header, () -> false), RunObserver.NONE)
-                .variants()
-                .get(0);
+        return ScenarioRuns.driven(file, seed, driver);
     }
 
     /**
@@ -84,7 +79,7 @@ class BuggifyTest {
     /** Seen to fail when such a write waited for the next one, or to be proposed anew. */
     @Test
     void a_write_that_nobody_overtakes_waits_no_longer_than_a_disk() throws Exception {
-        VariantResult result = run(RARE_WRITES, 1);
+        VariantResult result = run(RARE_WRITES, 1, Driver.TO_HORIZON);
         assertThat(result.course().buggified().get("proposal.overtaken")).isPositive();
         assertThat(result.findings().thresholds())
                 .isNotEmpty()
@@ -94,5 +89,33 @@ class BuggifyTest {
     @Test
     void a_run_with_them_repeats() throws Exception {
         assertThat(run(3).trace()).isEqualTo(run(3).trace());
+    }
+
+    /**
+     * Seeds 201 and 266 of the standard scenario skipped a heartbeat long after their last fault,
+     * and so broke a bound.
+     */
+    @Test
+    void what_costs_a_lease_rests_from_a_heal_until_the_next_fault() throws Exception {
+        VariantResult result = run("""
+                scenario: leases that move unasked
+                horizon: 20s
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 1, rate: 2/s, keys: 5 } }
+                timeline:
+                  - { at: 0s, heal: {} }
+                  - { at: 10s, id: next, slow_cpu: { node: n1, factor: 2 }, for: 9s }
+                warmup: 0s
+                buggify: lease.moves
+                """, 1, run -> {
+            Simulation simulation = run.clusters().all().get(0).simulation();
+            Map<BuggifyPoint, Long> inSetUp = simulation.buggified();
+            run.runUntil(9_900_000_000L);
+            assertThat(simulation.buggified()).isEqualTo(inSetUp);
+            run.runUntil(run.scenario().horizonNanos());
+            assertThat(simulation.buggified()).isNotEqualTo(inSetUp);
+        });
+        assertThat(result.findings().checks())
+                .noneMatch(check -> check.outcome() == Outcome.BROKEN);
     }
 }

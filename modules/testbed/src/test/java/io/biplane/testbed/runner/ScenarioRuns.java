@@ -1,12 +1,18 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.driven.Driver;
 import io.biplane.testbed.runner.fingerprint.WholeRun;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Runs scenario texts and files the way the command does, for tests. */
@@ -94,5 +100,17 @@ final class ScenarioRuns {
         });
         System.out.printf(
                 "%s in %.1f s wall%n", result.verdict(), (System.nanoTime() - begin) / 1e9);
+    }
+
+    /** The first variant of a file, led by a test; nothing is written. */
+    static VariantResult driven(ScenarioFile file, long seed, Driver driver)
+            throws InvalidScenario {
+        RunHeader header = new RunHeader(file.scenarios(seed), file.file(), "test", List.of());
+        return new BiplaneEngine()
+                .drive(
+                        RunRequest.measuring(header, () -> false),
+                        header.first(),
+                        driver,
+                        RunObserver.NONE);
     }
 }

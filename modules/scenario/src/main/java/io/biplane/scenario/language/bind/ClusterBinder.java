@@ -79,7 +79,7 @@ final class ClusterBinder {
                     fields.position(ClusterKeys.REPLICATION),
                     Problem.Kind.MEANING,
                     "replication has to be odd, is " + replication);
-        } else if (replication > nodes && fields.has(ClusterKeys.REPLICATION)) {
+        } else if (replication > nodes && fields.isChanged(ClusterKeys.REPLICATION)) {
             context.report(
                     fields.position(ClusterKeys.REPLICATION),
                     Problem.Kind.MEANING,
@@ -105,7 +105,7 @@ final class ClusterBinder {
 
     /** Only of regions that are written: the default is what nodes without a place get. */
     private void checkRegions(Fields fields) {
-        boolean isSure = fields.has(ClusterKeys.REGIONS)
+        boolean isSure = fields.isChanged(ClusterKeys.REGIONS)
                 && Stream.of(
                                 ClusterKeys.REGIONS,
                                 ClusterKeys.ZONES,

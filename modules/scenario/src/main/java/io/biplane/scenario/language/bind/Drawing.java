@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -7,12 +8,14 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Makes a scenario definite: draws random values from the seed and writes repeated steps out.
@@ -30,13 +33,22 @@ final class Drawing {
 
     private final ReadContext context;
 
-    private Drawing(ReadContext context) {
+    /** Draws the steps behind the fork. */
+    private final long ownSeed;
+
+    private final Fork fork;
+
+    private Drawing(ReadContext context, Fork fork) {
         this.context = context;
+        this.ownSeed = context.seed();
+        this.fork = fork;
     }
 
     /** The tree without anything random in it. */
     static Tree draw(Tree tree, ReadContext context) {
-        return new Drawing(context).draw(tree);
+        Fork fork = Forks.of(tree, context).orElse(new Fork(Long.MAX_VALUE, context.seed()));
+        Drawing drawing = new Drawing(context, fork);
+        return context.drawnBy(fork.seed(), () -> drawing.draw(tree));
     }
 
     private Tree draw(Tree tree) {
@@ -61,7 +73,17 @@ final class Drawing {
     }
 
     private Tree drawStep(Tree step, String id) {
-        return StepKeys.STEP.draw(step, TIMELINE + "." + id, context);
+        Supplier<Tree> drawing = () -> StepKeys.STEP.draw(step, TIMELINE + "." + id, context);
+        int failuresBefore = context.failures();
+        Tree shared = drawing.get();
+        if (ownSeed == fork.seed()
+                || context.failures() > failuresBefore
+                || !Forks.isBehind(shared, fork)) {
+            return shared;
+        }
+        // Its time may be drawn too, and must not fall into the past that all seeds share.
+        Tree own = context.drawnBy(ownSeed, drawing);
+        return Forks.isBehind(own, fork) ? own : shared;
     }
 
     private List<Tree> firings(Tree.Mapping step) {
@@ -95,7 +117,8 @@ final class Drawing {
             }
             String firingId = id + "#" + (firings.size() + 1);
             firings.add(drawStep(at(step, firingId, atNanos), firingId));
-            atNanos += Math.max(1, interval(step, firingId));
+            long seed = atNanos < fork.atNanos() ? fork.seed() : ownSeed;
+            atNanos += Math.max(1, context.drawnBy(seed, () -> interval(step, firingId)));
         }
         return firings;
     }

@@ -123,10 +123,7 @@ final class LoadBinder {
 
     private void checkKeysFit(Fields fields, OwnClasses.Workload workload) {
         for (SchemaKey<?> key : WorkloadKeys.foreignTo(workload.kind())) {
-            // The expanded copy of a scenario writes every default out, so only other values are a
-            // mistake.
-            boolean isDefault = fields.value(key).equals(fields.defaultOf(key));
-            if (fields.has(key) && !isDefault) {
+            if (fields.isChanged(key)) {
                 known.context()
                         .report(
                                 fields.position(key),

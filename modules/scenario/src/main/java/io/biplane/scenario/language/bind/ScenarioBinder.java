@@ -4,6 +4,7 @@ import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.TimingKeys;
@@ -17,6 +18,7 @@ import io.biplane.scenario.model.ClockSpec;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
 import io.biplane.scenario.model.Environment;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Heading;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NetworkSpec;
@@ -122,7 +124,7 @@ public final class ScenarioBinder {
                                 .map(OptionalLong::of)
                                 .orElse(OptionalLong.empty())),
                 clusters,
-                environment(fields, clusters, horizonNanos),
+                environment(fields, clusters, horizonNanos, Forks.of(tree)),
                 loads,
                 omission.timeline(),
                 judged,
@@ -155,7 +157,8 @@ public final class ScenarioBinder {
                 : clusters.stream().map(entry -> ClusterNames.of(entry, tree)).toList();
     }
 
-    private Environment environment(Fields fields, List<ClusterSpec> clusters, long horizonNanos) {
+    private Environment environment(
+            Fields fields, List<ClusterSpec> clusters, long horizonNanos, Optional<Fork> fork) {
         Fields clockFields = section(fields, ScenarioKeys.CLOCKS, EnvironmentKeys.CLOCKS);
         TimingBinder timings = new TimingBinder(
                 context,
@@ -171,7 +174,9 @@ public final class ScenarioBinder {
                         timings.start(fields.value(ScenarioKeys.LOCKSTEP), horizonNanos),
                         balancer(section(fields, ScenarioKeys.BALANCER, EnvironmentKeys.BALANCER)),
                         fields.value(ScenarioKeys.BUGGIFY)),
-                fields.value(ScenarioKeys.LOCKSTEP));
+                fields.value(ScenarioKeys.LOCKSTEP),
+                fields.value(ScenarioKeys.EXPLORE_INTERLEAVINGS),
+                fork);
     }
 
     private static DiskSpec disk(Fields fields) {

@@ -5,6 +5,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -98,7 +99,8 @@ final class StepTimes {
 
     private static boolean isOverAtOnce(TimelineStep step) {
         return step.verb().facts().course() == Course.LEAVES && step.forNanos().isEmpty()
-                || step.verb() instanceof Remedy.Resume;
+                || step.verb() instanceof Remedy.Resume
+                || step.verb() instanceof MarkVerb;
     }
 
     /** Earliest time of firing. */

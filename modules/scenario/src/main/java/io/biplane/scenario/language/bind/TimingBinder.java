@@ -40,6 +40,7 @@ final class TimingBinder {
     private boolean isMeaningful(long maxOffsetNanos) {
         boolean isPositive = isPositive(TimingKeys.NETWORK_TIMEOUT)
                 & isPositive(TimingKeys.RAFT_TICK)
+                & isPositive(TimingKeys.REPLICATE_QUEUE)
                 & isPositive(TimingKeys.STORE_LIVENESS_HEARTBEAT);
         boolean isRenewed = isRenewed(
                         TimingKeys.RANGE_LEASE,
@@ -49,19 +50,21 @@ final class TimingBinder {
                         TimingKeys.STORE_LIVENESS_SUPPORT,
                         fields.value(TimingKeys.STORE_LIVENESS_HEARTBEAT),
                         maxOffsetNanos);
-        return isPositive & isRenewed & isSupported() & hasHeartbeats();
+        return isPositive & isRenewed & isSupported(maxOffsetNanos) & hasHeartbeats();
     }
 
     /** With the support's own time written, {@link #isRenewed} looks at more than this. */
-    private boolean isSupported() {
+    private boolean isSupported(long maxOffsetNanos) {
         long heartbeatNanos = fields.value(TimingKeys.STORE_LIVENESS_HEARTBEAT);
         long supportNanos = fields.value(TimingKeys.STORE_LIVENESS_SUPPORT);
         return fields.has(TimingKeys.STORE_LIVENESS_SUPPORT)
-                || heartbeatNanos < supportNanos
+                || !fields.isChanged(TimingKeys.STORE_LIVENESS_HEARTBEAT)
+                || heartbeatNanos + maxOffsetNanos < supportNanos
                 || refuse(
                         TimingKeys.STORE_LIVENESS_HEARTBEAT,
                         heartbeatNanos,
                         "support lasts " + ClockText.duration(supportNanos)
+                                + (heartbeatNanos < supportNanos ? " less one max_offset" : "")
                                 + ", and ends before it is asked for again");
     }
 
@@ -108,7 +111,7 @@ final class TimingBinder {
                         routing.backoffMinNanos(),
                         routing.backoffMaxNanos()),
                 new ReplicationSettings(
-                        DEFAULTS.replication().queueIntervalNanos(),
+                        fields.value(TimingKeys.REPLICATE_QUEUE),
                         fields.value(TimingKeys.RAFT_LOG_TRUNCATION),
                         DEFAULTS.replication().commitRecordNanos()));
     }

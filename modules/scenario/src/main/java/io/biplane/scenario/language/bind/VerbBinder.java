@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.language.grammar.MachineFaultKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
@@ -10,6 +11,7 @@ import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
@@ -71,6 +73,13 @@ final class VerbBinder {
             List<Target> nodes = fields.value(VerbKeys.NODE);
             return new ProcessVerb.AddNode(nodes.stream().map(known::spare).toList());
         });
+        add(VerbKeys.MOVE_NODE, fields -> {
+            Target node = known.target(fields.value(VerbKeys.MOVED));
+            Target spare = known.spare(fields.value(VerbKeys.SPARE));
+            known.checkOfCluster(List.of(node), spare.toString());
+            return new ProcessVerb.MoveNode(node, spare);
+        });
+        add(VerbKeys.MARK, fields -> new MarkVerb(fields.value(VerbKeys.MARK_NAME)));
         add(VerbKeys.DECOMMISSION, fields -> new AdminVerb.Decommission(nodes(fields)));
         add(VerbKeys.STOP, fields -> new ProcessVerb.Stop(nodes(fields)));
         add(VerbKeys.SET_SETTING, this::setSetting);
@@ -223,35 +232,43 @@ final class VerbBinder {
                 VerbKeys.STALL_ACTOR,
                 fields -> new MachineFault.StallActor(nodes(fields), actor(fields)));
         add(
-                VerbKeys.SLOW_DISK,
-                fields -> new MachineFault.SlowDisk(nodes(fields), fields.value(VerbKeys.SYNC)));
-        add(VerbKeys.DISK_STALL, fields -> new MachineFault.DiskStall(nodes(fields)));
-        add(VerbKeys.DISK_FULL, fields -> new MachineFault.DiskFull(nodes(fields)));
-        add(VerbKeys.SYNC_ERROR, fields -> new MachineFault.SyncError(nodes(fields)));
-        add(VerbKeys.LOST_SYNC, fields -> new MachineFault.LostSync(nodes(fields)));
-        add(VerbKeys.TORN_TAIL, fields -> new MachineFault.TornTail(nodes(fields)));
+                MachineFaultKeys.SLOW_DISK,
+                fields -> new MachineFault.SlowDisk(
+                        nodes(fields), fields.value(MachineFaultKeys.SYNC)));
+        add(MachineFaultKeys.DISK_STALL, fields -> new MachineFault.DiskStall(nodes(fields)));
+        add(MachineFaultKeys.DISK_FULL, fields -> new MachineFault.DiskFull(nodes(fields)));
+        add(MachineFaultKeys.SYNC_ERROR, fields -> new MachineFault.SyncError(nodes(fields)));
+        add(MachineFaultKeys.LOST_SYNC, fields -> new MachineFault.LostSync(nodes(fields)));
+        add(MachineFaultKeys.TORN_TAIL, fields -> new MachineFault.TornTail(nodes(fields)));
         add(
-                VerbKeys.DAMAGE_DISK,
+                MachineFaultKeys.DAMAGE_DISK,
                 fields -> new MachineFault.DamageDisk(
                         nodes(fields),
-                        fields.value(VerbKeys.STORE),
-                        fields.value(VerbKeys.DAMAGE)));
+                        fields.value(MachineFaultKeys.STORE),
+                        fields.value(MachineFaultKeys.DAMAGE)));
         add(
-                VerbKeys.SLOW_CPU,
-                fields -> new MachineFault.SlowCpu(nodes(fields), fields.value(VerbKeys.FACTOR)));
+                MachineFaultKeys.SLOW_CPU,
+                fields -> new MachineFault.SlowCpu(
+                        nodes(fields), fields.value(MachineFaultKeys.FACTOR)));
         add(
-                VerbKeys.HEAP_PRESSURE,
+                MachineFaultKeys.LOSE_CORES,
+                fields -> new MachineFault.LoseCores(
+                        nodes(fields), fields.value(MachineFaultKeys.CORES)));
+        add(
+                MachineFaultKeys.HEAP_PRESSURE,
                 fields -> new MachineFault.HeapPressure(
                         nodes(fields),
-                        fields.value(VerbKeys.STOP_OF_THE_WORLD),
-                        fields.value(VerbKeys.INTERVAL),
-                        fields.value(VerbKeys.SLOWER)));
+                        fields.value(MachineFaultKeys.STOP_OF_THE_WORLD),
+                        fields.value(MachineFaultKeys.INTERVAL),
+                        fields.value(MachineFaultKeys.SLOWER)));
         add(
-                VerbKeys.CLOCK_JUMP,
-                fields -> new MachineFault.ClockJump(nodes(fields), fields.value(VerbKeys.BY)));
+                MachineFaultKeys.CLOCK_JUMP,
+                fields -> new MachineFault.ClockJump(
+                        nodes(fields), fields.value(MachineFaultKeys.BY)));
         add(
-                VerbKeys.CLOCK_SKEW,
-                fields -> new MachineFault.ClockSkew(nodes(fields), fields.value(VerbKeys.DRIFT)));
+                MachineFaultKeys.CLOCK_SKEW,
+                fields -> new MachineFault.ClockSkew(
+                        nodes(fields), fields.value(MachineFaultKeys.DRIFT)));
     }
 
     private void addClientFaults() {

@@ -88,6 +88,21 @@ public final class ScenarioKeys {
             "Points of the cluster's code at which it now and then does something legal but rare: "
                     + "cuts a log early, forgets a cache, proposes twice. 'drawn' makes a quarter of "
                     + "them active, which the seed decides.");
+    public static final SchemaKey<Boolean> EXPLORE_INTERLEAVINGS = defaulted(
+            "explore_interleavings",
+            Names.BOOLEAN,
+            "false",
+            "Whether it is drawn which actor runs next, of those that are ready at one instant. "
+                    + "Without it they run first in, first out.");
+    public static final SchemaKey<String> FROM_MARK = required(
+            "mark", Names.NAME_TYPE, "Name of a mark of the timeline that has a time ('at').");
+    public static final SchemaKey<Long> FROM_SEED =
+            defaulted("seed", Quantities.SEED, "1", "Seed whose run leads there.");
+    public static final SchemaKey<Fields> FROM = optional(
+            "from",
+            SectionShape.withShorthand("from", "Where a search begins.", FROM_MARK, FROM_SEED),
+            "Up to a mark the run is that of another seed; the run's own seed draws what comes "
+                    + "then. So many seeds try many futures of one state.");
     public static final SchemaKey<Fields> BUDGET =
             optional("budget", BudgetKeys.BUDGET, "What faults may do to the cluster, and when.");
     public static final SchemaKey<Boolean> STRICT = defaulted(
@@ -135,6 +150,8 @@ public final class ScenarioKeys {
             FAULTS,
             OMIT,
             BUGGIFY,
+            EXPLORE_INTERLEAVINGS,
+            FROM,
             BUDGET,
             STRICT,
             COMPARE,

@@ -57,6 +57,11 @@ public final class TimingKeys {
             "COCKROACH_STORE_LIVENESS_SUPPORT_DURATION. Life of that support, and with it of a "
                     + "leader lease.");
 
+    public static final SchemaKey<Long> REPLICATE_QUEUE = defaulted(
+            "replicate_queue_interval",
+            Quantities.DURATION,
+            "1m",
+            "A store looks so often for replicas on nodes that are dead or leave the cluster.");
     public static final SchemaKey<Long> RAFT_LOG_TRUNCATION = defaulted(
             "raft_log_truncation_threshold",
             Sizes.SIZE,
@@ -88,6 +93,7 @@ public final class TimingKeys {
             RANGE_LEASE,
             STORE_LIVENESS_HEARTBEAT,
             STORE_LIVENESS_SUPPORT,
+            REPLICATE_QUEUE,
             RAFT_LOG_TRUNCATION,
             START);
 

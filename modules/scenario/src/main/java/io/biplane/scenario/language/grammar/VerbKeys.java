@@ -9,8 +9,8 @@ import io.biplane.base.random.Latency;
 import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ListShape;
-import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.schema.Shape;
 import io.biplane.scenario.language.types.ActorText;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
@@ -20,6 +20,7 @@ import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
@@ -34,11 +35,9 @@ import java.util.stream.Stream;
 
 /** The verbs of the timeline and their keys. */
 public final class VerbKeys {
-    private static final ListShape<Target> NODES_SHAPE =
-            ListShape.oneOrMore(new Drawable<>(TargetText.TARGET));
+    public static final SchemaKey<List<Target>> NODE = VerbShape.NODE;
+    private static final Shape<List<Target>> NODES_SHAPE = NODE.shape();
 
-    public static final SchemaKey<List<Target>> NODE =
-            required("node", NODES_SHAPE, "Node or nodes it acts on.");
     public static final SchemaKey<ClusterVersion> VERSION =
             required("version", Names.VERSION, "Release of the new binary.");
     public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
@@ -75,6 +74,16 @@ public final class VerbKeys {
             ProcessVerb.AddNode.FACTS,
             "Starts a node on a spare machine (spare_nodes); it joins the cluster.",
             NODE);
+    public static final SchemaKey<Target> MOVED =
+            required("node", new Drawable<>(TargetText.TARGET), "Node that moves.");
+    public static final SchemaKey<Target> SPARE =
+            required("to", TargetText.TARGET, "Spare machine (spare_nodes) that gets its disk.");
+    public static final VerbShape MOVE_NODE = VerbShape.of(
+            ProcessVerb.MoveNode.FACTS,
+            "Switches a node's machine off, and starts the node from its disk on another one: the same "
+                    + "node under a new address. Later steps call it by that machine's name.",
+            MOVED,
+            SPARE);
     public static final VerbShape DECOMMISSION = VerbShape.withShorthand(
             AdminVerb.Decommission.FACTS,
             "Takes a node out of the cluster for good: its replicas go elsewhere, then it is "
@@ -165,8 +174,8 @@ public final class VerbKeys {
             FROM,
             OTHER_SIDE);
 
-    public static final SchemaKey<Latency.Uniform> EXTRA =
-            defaulted("extra", Quantities.LATENCY, "0ms", "Latency added to each packet.");
+    public static final SchemaKey<Latency> EXTRA =
+            defaulted("extra", Quantities.DELAY, "0ms", "Latency added to each packet.");
     public static final SchemaKey<Double> LOSS =
             defaulted("loss", Quantities.SHARE, "0%", "Share of packets lost and sent again.");
     public static final SchemaKey<Long> BURST = defaulted(
@@ -195,91 +204,6 @@ public final class VerbKeys {
             Remedy.Heal.FACTS,
             "Ends faults of network, disk, processor and clock, and pauses.",
             STEP);
-
-    public static final SchemaKey<Latency.Uniform> SYNC =
-            required("sync", Quantities.LATENCY, "Time each sync takes.");
-    public static final VerbShape SLOW_DISK =
-            VerbShape.of(MachineFault.SlowDisk.FACTS, "Makes syncs slow.", NODE, SYNC);
-    public static final VerbShape DISK_STALL = VerbShape.withShorthand(
-            MachineFault.DiskStall.FACTS,
-            "No sync completes until healed. After storage.max_sync_duration the node ends"
-                    + " itself, and comes back when the fault is over.",
-            NODE);
-    public static final VerbShape DISK_FULL = VerbShape.withShorthand(
-            MachineFault.DiskFull.FACTS,
-            "Nothing more fits on the disk. The node ends itself when a write finds no room, and "
-                    + "comes back when the fault is over.",
-            NODE);
-    public static final VerbShape SYNC_ERROR = VerbShape.withShorthand(
-            MachineFault.SyncError.FACTS,
-            "Every sync fails. The node ends itself at the first one, and comes back when the "
-                    + "fault is over.",
-            NODE);
-    public static final VerbShape LOST_SYNC = VerbShape.withShorthand(
-            MachineFault.LostSync.FACTS,
-            "Syncs are answered and keep nothing: a loss of power takes back all that was written"
-                    + " since, acknowledged or not. A node that learns of it ends itself.",
-            NODE);
-    public static final VerbShape TORN_TAIL = VerbShape.withShorthand(
-            MachineFault.TornTail.FACTS,
-            "A loss of power leaves a part of the writes that were not synced, the last of them "
-                    + "perhaps torn.",
-            NODE);
-    public static final SchemaKey<MachineFault.DamageDisk.Store> STORE = required(
-            "store",
-            ScalarType.oneOf(
-                    "store",
-                    "store of a disk",
-                    Names.wordsOf(MachineFault.DamageDisk.Store.values())),
-            "What is damaged: the Raft log, its snapshots, rows, or the node's own records.");
-    public static final SchemaKey<MachineFault.DamageDisk.Damage> DAMAGE = defaulted(
-            "by",
-            ScalarType.oneOf(
-                    "damage", "damage", Names.wordsOf(MachineFault.DamageDisk.Damage.values())),
-            "bit_rot",
-            "A bit flips, another record was written to the place, or the place reads as before it "
-                    + "was written.");
-    public static final VerbShape DAMAGE_DISK = VerbShape.of(
-            MachineFault.DamageDisk.FACTS,
-            "The device changes a record at random and tells nobody. The node finds it when it "
-                    + "reads the record, and ends.",
-            NODE,
-            STORE,
-            DAMAGE);
-    public static final SchemaKey<Double> FACTOR = required(
-            "factor", new Drawable<>(Quantities.FACTOR), "How many times as long all work takes.");
-    public static final VerbShape SLOW_CPU =
-            VerbShape.of(MachineFault.SlowCpu.FACTS, "Makes processors slow.", NODE, FACTOR);
-    public static final SchemaKey<Latency.Uniform> STOP_OF_THE_WORLD = required(
-            "pause", Quantities.LATENCY, "How long the process stands still for a collection.");
-    public static final SchemaKey<Latency.Uniform> INTERVAL = defaulted(
-            "interval", Quantities.LATENCY, "1s..5s", "How long it runs between two of them.");
-    public static final SchemaKey<Double> SLOWER = defaulted(
-            "factor",
-            new Drawable<>(Quantities.FACTOR),
-            "1.5",
-            "How many times as long all work takes between them.");
-    public static final VerbShape HEAP_PRESSURE = VerbShape.of(
-            MachineFault.HeapPressure.FACTS,
-            "Memory runs short: work takes longer, and again and again the process stands still "
-                    + "to collect garbage.",
-            NODE,
-            STOP_OF_THE_WORLD,
-            INTERVAL,
-            SLOWER);
-    public static final SchemaKey<Long> BY =
-            required("by", new Drawable<>(Quantities.SIGNED_DURATION), "How far the clock jumps.");
-    public static final VerbShape CLOCK_JUMP = VerbShape.of(
-            MachineFault.ClockJump.FACTS,
-            "Moves a clock at once; healed by the opposite jump.",
-            NODE,
-            BY);
-    public static final SchemaKey<Double> DRIFT = required(
-            "drift",
-            new Drawable<>(Quantities.PPM),
-            "Rate by which the clock runs fast or slow, on top of its own drift.");
-    public static final VerbShape CLOCK_SKEW = VerbShape.of(
-            MachineFault.ClockSkew.FACTS, "Makes a clock run fast or slow.", NODE, DRIFT);
 
     public static final SchemaKey<String> VIRTUAL_CLUSTER = defaulted(
             "virtual_cluster", Names.VIRTUAL_CLUSTER, "main", "Virtual cluster it acts on.");
@@ -396,12 +320,21 @@ public final class VerbKeys {
             VIRTUAL_CLUSTER,
             AGAINST);
 
+    public static final SchemaKey<String> MARK_NAME =
+            required("name", Names.NAME_TYPE, "What the instant is called.");
+    public static final VerbShape MARK = VerbShape.withShorthand(
+            MarkVerb.FACTS,
+            "Names an instant and does nothing else. With the key 'from' all seeds share one run "
+                    + "up to it.",
+            MARK_NAME);
+
     /** What somebody does to a cluster that is well, in the order of the reference. */
     public static final List<VerbShape> OPERATIONS = List.of(
             DRAIN,
             RESTART,
             STOP,
             ADD_NODE,
+            MOVE_NODE,
             DECOMMISSION,
             UPGRADE_BINARY,
             ROLLBACK,
@@ -409,7 +342,8 @@ public final class VerbKeys {
             SET_SETTING,
             SQL,
             TRANSFER_LEASE,
-            TRANSFER_LEADERSHIP);
+            TRANSFER_LEADERSHIP,
+            MARK);
 
     /** Faults and what ends them, in the order of the reference. */
     public static final List<VerbShape> FAULTS = List.of(
@@ -426,17 +360,18 @@ public final class VerbKeys {
             SLOW_NETWORK,
             HOLD_PACKETS,
             DROP_CONNECTIONS,
-            SLOW_DISK,
-            DISK_STALL,
-            DISK_FULL,
-            SYNC_ERROR,
-            LOST_SYNC,
-            TORN_TAIL,
-            DAMAGE_DISK,
-            SLOW_CPU,
-            HEAP_PRESSURE,
-            CLOCK_JUMP,
-            CLOCK_SKEW,
+            MachineFaultKeys.SLOW_DISK,
+            MachineFaultKeys.DISK_STALL,
+            MachineFaultKeys.DISK_FULL,
+            MachineFaultKeys.SYNC_ERROR,
+            MachineFaultKeys.LOST_SYNC,
+            MachineFaultKeys.TORN_TAIL,
+            MachineFaultKeys.DAMAGE_DISK,
+            MachineFaultKeys.SLOW_CPU,
+            MachineFaultKeys.LOSE_CORES,
+            MachineFaultKeys.HEAP_PRESSURE,
+            MachineFaultKeys.CLOCK_JUMP,
+            MachineFaultKeys.CLOCK_SKEW,
             CRASH_SQL_SERVER,
             ABANDON_TRANSACTION,
             PAUSE_CLIENTS,

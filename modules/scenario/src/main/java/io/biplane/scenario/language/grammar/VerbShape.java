@@ -1,8 +1,14 @@
 package io.biplane.scenario.language.grammar;
 
+import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.types.TargetText;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.VerbFacts;
+
+import java.util.List;
 
 /**
  * How a verb is written.
@@ -11,6 +17,12 @@ import io.biplane.scenario.timeline.VerbFacts;
  * @param section its keys and its text
  */
 public record VerbShape(VerbFacts facts, SectionShape section) {
+    /** The key that most verbs have; here, so that no table of verbs waits for another. */
+    static final SchemaKey<List<Target>> NODE = SchemaKey.required(
+            "node",
+            ListShape.oneOrMore(new Drawable<>(TargetText.TARGET)),
+            "Node or nodes it acts on.");
+
     /** A verb whose keys are all written out. */
     static VerbShape of(VerbFacts facts, String doc, SchemaKey<?>... keys) {
         return new VerbShape(facts, SectionShape.of(facts.word(), doc, keys));

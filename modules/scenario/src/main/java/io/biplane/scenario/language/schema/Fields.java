@@ -58,6 +58,14 @@ public final class Fields {
         return positions.containsKey(key.name());
     }
 
+    /**
+     * Whether the key was written with another value than its default. The expanded copy of a
+     * scenario writes every default out, so what may be left out may be written, too.
+     */
+    public boolean isChanged(SchemaKey<?> key) {
+        return has(key) && !value(key).equals(defaultOf(key));
+    }
+
     /** Where the key's value stands; the section's position when it was left out. */
     public SourcePosition position(SchemaKey<?> key) {
         return positions.getOrDefault(key.name(), position);

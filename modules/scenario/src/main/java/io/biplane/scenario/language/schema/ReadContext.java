@@ -8,13 +8,14 @@ import io.biplane.scenario.source.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Collects the problems of one reading, and hands out its random streams. Not thread-safe; one a
  * reading.
  */
 public final class ReadContext {
-    private final long seed;
+    private long seed;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
 
@@ -31,6 +32,22 @@ public final class ReadContext {
     /** The stream of one place of the file. */
     public SimRandom random(String path) {
         return new SimRandom(seed, "scenario." + path);
+    }
+
+    /** The seed that draws at present. */
+    public long seed() {
+        return seed;
+    }
+
+    /** What {@code drawing} gives while another seed draws. */
+    public <T> T drawnBy(long other, Supplier<T> drawing) {
+        long own = seed;
+        seed = other;
+        try {
+            return drawing.get();
+        } finally {
+            seed = own;
+        }
     }
 
     /** Reports a problem; returns empty for the caller to return. */

@@ -69,6 +69,21 @@ public final class Quantities {
             "[+-]?[0-9]+(\\.[0-9]+)?ppm",
             (text, position) -> suffixed(text, "ppm", "a drift", "200ppm"));
 
+    /** How long a fault makes something take: a latency, or another distribution than the even. */
+    public static final ScalarType<Latency> DELAY = ScalarType.text(
+            "delay",
+            "a delay such as 1ms..3ms, normal(10ms ± 2ms), exponential(10ms), or '1ms or 200ms in 5%'",
+            "10ms..50ms",
+            String.join(
+                    "|",
+                    LATENCY_PATTERN,
+                    "normal\\(" + DurationText.PATTERN + " ?(±|\\+-) ?" + DurationText.PATTERN
+                            + "\\)",
+                    "exponential\\(" + DurationText.PATTERN + "\\)",
+                    DurationText.PATTERN + " or " + DurationText.PATTERN + " in "
+                            + SHARE.pattern()),
+            (text, position) -> delay(text));
+
     /** A whole number of percent. */
     public static final ScalarType<Integer> PERCENT = count("percent", 0, 100);
 
@@ -202,6 +217,29 @@ public final class Quantities {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         long nanos = DurationText.parse(signed ? text.substring(1) : text);
         return text.startsWith("-") ? -nanos : nanos;
+    }
+
+    private static Latency delay(String text) throws BadValue {
+        Matcher normal = Pattern.compile("normal\\((.+?) ?(?:±|\\+-) ?(.+)\\)").matcher(text);
+        if (normal.matches()) {
+            return Latency.normal(
+                    DurationText.parse(normal.group(1)), DurationText.parse(normal.group(2)));
+        }
+        Matcher exponential = Pattern.compile("exponential\\((.+)\\)").matcher(text);
+        if (exponential.matches()) {
+            return new Latency.Exponential(DurationText.parse(exponential.group(1)));
+        }
+        Matcher two = Pattern.compile("(.+) or (.+) in (.+)").matcher(text);
+        if (two.matches()) {
+            return new Latency.Bimodal(
+                    DurationText.parse(two.group(1)),
+                    DurationText.parse(two.group(2)),
+                    share(two.group(3)));
+        }
+        if (text.contains("(") || text.contains(" or ")) {
+            throw BadValue.shape("'" + text + "' is no distribution", "write " + DELAY.describe());
+        }
+        return latency(text);
     }
 
     private static Latency.Uniform latency(String text) throws BadValue {

@@ -44,7 +44,7 @@ final class FaultsPageTest {
         for (String step : steps()) {
             String scenario = """
                     scenario: a fault
-                    clusters: { e: { nodes: 5, version: "25.2", virtual_clusters: { main: { ranges: 3 }, second: {} } } }
+                    clusters: { e: { nodes: 5, spare_nodes: 1, version: "25.2", virtual_clusters: { main: { ranges: 3 }, second: {} } } }
                     load: { kv: { virtual_cluster: main, workload: kv } }
                     horizon: 30s
                     timeline:

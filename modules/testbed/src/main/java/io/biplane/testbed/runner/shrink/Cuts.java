@@ -204,6 +204,8 @@ public final class Cuts {
                 ScenarioKeys.DISK,
                 ScenarioKeys.TIMINGS,
                 ScenarioKeys.BALANCER,
+                ScenarioKeys.EXPLORE_INTERLEAVINGS,
+                ScenarioKeys.FROM,
                 ScenarioKeys.STRICT)) {
             file.at(key.name()).ifPresent(there -> paths.add(List.of(key.name())));
         }

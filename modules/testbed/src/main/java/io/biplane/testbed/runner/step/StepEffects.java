@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.step;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
@@ -50,6 +51,9 @@ public final class StepEffects {
         }
         if (verb instanceof ProcessVerb.Drain drain && !drain.shutdown() && node.isDrained()) {
             return Optional.of(node.name() + " is drained already");
+        }
+        if (verb instanceof MachineFault.LoseCores && node.host().cpu().workingCores() == 1) {
+            return Optional.of(node.name() + " has one core, which stays");
         }
         // A machine without a process can still lose its power, with what was not synced.
         boolean isForProcess = verb.facts().fault() && !(verb instanceof ProcessVerb.PowerOff);

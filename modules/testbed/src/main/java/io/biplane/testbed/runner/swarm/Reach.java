@@ -56,6 +56,13 @@ public record Reach(
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
     }
 
+    /** The faults that took effect, and the points that fired. */
+    Set<String> traits() {
+        Set<String> traits = new TreeSet<>(faults.keySet());
+        buggified.keySet().stream().filter(point -> buggified.get(point) > 0).forEach(traits::add);
+        return traits;
+    }
+
     /** Of a run that came to its end. */
     static Reach of(RunResult result) {
         TreeMap<String, Integer> faults = new TreeMap<>();

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -108,6 +109,32 @@ public record Swarm(
     /** The runs to look at first. */
     public List<SwarmRun> worst(int count) {
         return runs.stream().sorted(WORST_FIRST).limit(count).toList();
+    }
+
+    /**
+     * What sets some runs apart: the faults and points of {@code buggify} that took effect in each
+     * of them and not in all others, with their share of all runs. Of a run that an invariant ended
+     * that is not known; it is left out.
+     */
+    public Map<String, Share> sharedBy(List<SwarmRun> some) {
+        List<Set<String>> all = traits(runs);
+        List<Set<String>> own = traits(some);
+        TreeMap<String, Share> shared = new TreeMap<>();
+        for (String trait : own.isEmpty() ? List.<String>of() : own.get(0)) {
+            int count = (int) all.stream().filter(each -> each.contains(trait)).count();
+            if (count < all.size() && own.stream().allMatch(each -> each.contains(trait))) {
+                shared.put(trait, new Share(count, all.size()));
+            }
+        }
+        return shared;
+    }
+
+    private static List<Set<String>> traits(List<SwarmRun> runs) {
+        return runs.stream()
+                .map(SwarmRun::reach)
+                .filter(reach -> !reach.equals(Reach.NONE))
+                .map(Reach::traits)
+                .toList();
     }
 
     /** The file a run is of. */

@@ -1,0 +1,89 @@
+package io.biplane.scenario.language.grammar;
+
+import io.biplane.scenario.language.schema.Fields;
+import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.source.Problem;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the key {@code from} and the mark that it names. That comes before anything is drawn, since
+ * it says which seed draws what.
+ */
+public final class Forks {
+    private Forks() {}
+
+    /** The fork of a file; empty when it has none, or one with mistakes. */
+    public static Optional<Fork> of(Tree file) {
+        return of(file, new ReadContext(0));
+    }
+
+    /**
+     * The same, and reports what is wrong with the mark; the key's form is checked with all others.
+     */
+    public static Optional<Fork> of(Tree file, ReadContext context) {
+        return file.at(ScenarioKeys.FROM.name())
+                .flatMap(from -> ScenarioKeys.FROM.shape().read(from, new ReadContext(0)))
+                .flatMap(from -> bind(from, file, context));
+    }
+
+    private static Optional<Fork> bind(Fields from, Tree file, ReadContext context) {
+        if (from.isBroken()) {
+            return Optional.empty();
+        }
+        String name = from.value(ScenarioKeys.FROM_MARK);
+        List<Tree> steps =
+                file.at(ScenarioKeys.TIMELINE.name()).orElse(file) instanceof Tree.Sequence timeline
+                        ? timeline.items()
+                        : List.of();
+        List<Tree> marks = steps.stream()
+                .filter(step -> markOf(step).equals(Optional.of(name)))
+                .toList();
+        if (marks.isEmpty()) {
+            List<String> names =
+                    steps.stream().flatMap(step -> markOf(step).stream()).toList();
+            return context.report(
+                    from.position(ScenarioKeys.FROM_MARK),
+                    Problem.Kind.MEANING,
+                    "the timeline has no mark '" + name + "'" + Suggestion.hint(name, names),
+                    "add a step: { at: 10s, mark: " + name + " }");
+        }
+        Tree mark = marks.get(marks.size() - 1);
+        Optional<Long> at = mark.at(StepKeys.AT.name()).flatMap(Forks::nanos);
+        if (marks.size() > 1 || at.isEmpty()) {
+            return context.report(
+                    mark.position(),
+                    Problem.Kind.MEANING,
+                    "seeds part at the mark '" + name
+                            + "', so it has to be one instant that is known beforehand",
+                    "write it once, with 'at' and the time that a run tells for it");
+        }
+        return Optional.of(new Fork(at.get(), from.value(ScenarioKeys.FROM_SEED)));
+    }
+
+    /** The name of a step that is a mark. */
+    public static Optional<String> markOf(Tree step) {
+        return step.at(VerbKeys.MARK.word())
+                .map(mark -> mark.at(VerbKeys.MARK_NAME.name()).orElse(mark))
+                .flatMap(name -> Names.NAME_TYPE.read(name, new ReadContext(0)));
+    }
+
+    /** Whether it stands written that a step does not fire before the fork. */
+    public static boolean isBehind(Tree step, Fork fork) {
+        Optional<Tree> first =
+                step.at(StepKeys.BETWEEN.name()).orElse(step) instanceof Tree.Sequence between
+                        ? between.items().stream().findFirst()
+                        : step.at(StepKeys.AT.name());
+        return first.flatMap(Forks::nanos).filter(at -> at >= fork.atNanos()).isPresent();
+    }
+
+    private static Optional<Long> nanos(Tree time) {
+        return Quantities.DURATION.read(time, new ReadContext(0));
+    }
+}

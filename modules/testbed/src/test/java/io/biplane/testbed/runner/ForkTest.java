@@ -1,0 +1,103 @@
+package io.biplane.testbed.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The key {@code from}: one run up to a mark, and a future for each seed. */
+class ForkTest {
+    private static final long MARK_NANOS = 2_000_000_000L;
+    private static final String TEXT = """
+            scenario: a search that begins when a node is behind
+            horizon: 4s
+            clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+            load: { kv: { workload: kv, clients: 3, rate: 20/s..40/s, keys: 5 } }
+            timeline:
+              - { every: 200ms..900ms, between: [0s, 3s], id: busy, slow_cpu: { node: any_node, factor: 2..9 }, for: 100ms..900ms }
+              - { at: 500ms..1500ms, id: away, pause: follower(main.kv), for: 1s }
+              - { at: 2s, mark: behind }
+              - { every: 200ms..900ms, between: [2s, 3s], id: hangs, disk_stall: any_node, for: 10ms..500ms }
+              - { at: 3s, id: still, pause: any_node, for: 10ms..500ms }
+            """;
+    private static final String FROM = "from: { mark: behind, seed: 7 }";
+
+    private static ScenarioFile file(String text) throws InvalidScenario {
+        return ScenarioFile.parse("fork.yaml", text, Overrides.NONE);
+    }
+
+    /** Digests of the trace just before the mark, and at the horizon. */
+    private static List<Long> digests(ScenarioFile file, long seed) throws InvalidScenario {
+        List<Long> digests = new ArrayList<>();
+        ScenarioRuns.driven(file, seed, run -> {
+            for (long at : new long[] {MARK_NANOS - 1, run.scenario().horizonNanos()}) {
+                run.runUntil(at);
+                digests.add(run.clusters().all().get(0).simulation().trace().digest());
+            }
+        });
+        return digests;
+    }
+
+    @Test
+    void all_seeds_share_the_run_up_to_the_mark_and_nothing_behind_it() throws Exception {
+        List<Long> original = digests(file(TEXT).swarming(), 7);
+        ScenarioFile forked = file(TEXT + FROM).swarming();
+        List<Long> one = digests(forked, 1);
+        List<Long> other = digests(forked, 2);
+        assertThat(List.of(one.get(0), other.get(0))).containsOnly(original.get(0));
+        assertThat(List.of(one.get(1), other.get(1), original.get(1))).doesNotHaveDuplicates();
+        assertThat(digests(forked, 7)).isEqualTo(original);
+        assertThat(digests(file(forked.expanded(2)), 2))
+                .as("the copy in a run's folder")
+                .isEqualTo(other);
+    }
+
+    @Test
+    void futures_differ_though_no_step_does() throws Exception {
+        ScenarioFile forked = file(TEXT + FROM + "\nfaults: none");
+        List<Long> one = digests(forked, 1);
+        assertThat(digests(forked, 2)).startsWith(one.get(0)).doesNotContain(one.get(1));
+    }
+
+    @Test
+    void a_swarm_keeps_the_way_to_the_mark_and_draws_the_faults_behind_it() throws Exception {
+        Set<String> parts = new TreeSet<>();
+        for (long seed = 1; seed <= 40; seed++) {
+            assertThat(file(TEXT).swarming().scenarios(seed).get(0).steps("away"))
+                    .hasSize(1);
+            Scenario future = file(TEXT + FROM).swarming().scenarios(100 + seed).get(0);
+            parts.add(Stream.of("hangs", "still")
+                    .filter(id -> !future.steps(id).isEmpty())
+                    .toList()
+                    .toString());
+        }
+        assertThat(parts).containsExactlyInAnyOrder("[hangs]", "[still]", "[hangs, still]");
+    }
+
+    @Test
+    void a_mark_that_is_missing_or_has_no_time_is_refused() {
+        assertThatThrownBy(() -> file(TEXT + "from: behnid"))
+                .hasMessageContainingAll("fork.yaml:11:7", "no mark 'behnid'", "'behind'");
+        assertThatThrownBy(() -> file(TEXT.replace("at: 2s, mark", "after: away, mark") + FROM))
+                .hasMessageContainingAll("fork.yaml:8:", "one instant");
+    }
+
+    @Test
+    void drawn_interleavings_give_another_run_and_the_same_again() throws Exception {
+        ScenarioFile drawn = file(TEXT + "explore_interleavings: true");
+        assertThat(digests(drawn, 1))
+                .isEqualTo(digests(drawn, 1))
+                .isNotEqualTo(digests(file(TEXT), 1));
+    }
+}

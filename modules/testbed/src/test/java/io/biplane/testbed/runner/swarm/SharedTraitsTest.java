@@ -1,0 +1,50 @@
+package io.biplane.testbed.runner.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.testbed.result.ChangesSeen;
+import io.biplane.testbed.runner.sweep.Share;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the worst runs of a swarm have in common. */
+class SharedTraitsTest {
+    private static SwarmRun run(long skippedBeats, String... faults) {
+        Map<String, Integer> counts = new TreeMap<>();
+        List.of(faults).forEach(fault -> counts.put(fault, 1));
+        Reach reach = new Reach(
+                counts,
+                1,
+                Reach.Recovery.SERVED,
+                ChangesSeen.NONE,
+                Map.of("liveness.beat_skipped", skippedBeats));
+        return new SwarmRun(
+                "a.yaml",
+                1,
+                SwarmRun.Verdict.HELD,
+                Optional.empty(),
+                reach,
+                SwarmRun.Confirmation.NOT_NEEDED,
+                List.of());
+    }
+
+    @Test
+    void it_is_what_each_of_them_had_and_some_other_run_had_not() {
+        List<SwarmRun> runs = List.of(
+                SwarmRun.ranOut("a.yaml", 1),
+                run(5, "kill", "pause", "isolate"),
+                run(2, "kill", "pause"),
+                run(0, "kill", "pause"),
+                run(0, "kill"));
+        Swarm swarm = new Swarm(List.of(), "1..5", 5, runs, List.of());
+        assertThat(swarm.sharedBy(runs.subList(0, 3)))
+                .isEqualTo(
+                        Map.of("liveness.beat_skipped", new Share(2, 4), "pause", new Share(3, 4)));
+        assertThat(swarm.sharedBy(runs.subList(0, 1))).isEmpty();
+    }
+}
