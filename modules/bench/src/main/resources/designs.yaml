@@ -2,8 +2,7 @@
 scenario: a table that changes while far nodes write to it, for planted bugs
 description: >-
   A message takes tens of milliseconds, so a transaction that was planned for a table finds another one when it commits, and a server
-  that reads the catalog hears of a change before it has the answer. 'biplane mutants' looks for bugs of the catalog with it. Some seeds
-  break without any (docs/open-points.md); those count for no bug.
+  that reads the catalog hears of a change before it has the answer. 'biplane mutants' looks for bugs of the catalog with it.
 
 clusters:
   east:

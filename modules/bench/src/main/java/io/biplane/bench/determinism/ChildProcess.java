@@ -52,12 +52,14 @@ final class ChildProcess {
     }
 
     /** Starts a child, whose output goes to a file. */
-    static Process start(String classPath, Path output, List<String> arguments) throws IOException {
+    static Process start(Path java, String classPath, Path output, List<String> arguments)
+            throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java.toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> argument.startsWith("--add-")
                         || argument.startsWith("-Dchronicle")
+                        || argument.startsWith("-XX:") && !argument.endsWith("GC")
                         || argument.startsWith("-Dfile.encoding"))
                 .forEach(command::add);
         command.addAll(List.of(MEMORY, "-XX:+UseSerialGC", "-cp", classPath));

@@ -58,6 +58,12 @@ public final class Sweep implements Callable<Integer> {
     private int jvms = 2;
 
     @Option(
+            names = "--second-java",
+            paramLabel = "DIR",
+            description = "Home of the Java that the second JVM runs on. Default: this one's.")
+    private Optional<Path> secondJava = Optional.empty();
+
+    @Option(
             names = "--out",
             paramLabel = "DIR",
             description = "Folder of the sweep. Default: target/determinism/BUILD.")
@@ -96,6 +102,10 @@ public final class Sweep implements Callable<Integer> {
                             : "bench: --jvms is 1 or 2");
             return CommandLine.ExitCode.USAGE;
         }
+        if (!Files.isExecutable(java(2))) {
+            System.err.println("bench: --second-java: there is no " + java(2));
+            return CommandLine.ExitCode.USAGE;
+        }
         List<Job> jobs = jobs(files);
         Path folder = out.orElseGet(
                 () -> FOLDER.resolve(BuildId.of(System.getProperty("java.class.path", ""))));
@@ -128,7 +138,7 @@ public final class Sweep implements Callable<Integer> {
     }
 
     /** Starts what is left to do for a JVM, if anything is. */
-    private static Optional<Process> start(
+    private Optional<Process> start(
             List<Job> jobs, int jvm, SweepLog log, Path folder, String classPath)
             throws IOException {
         Map<String, SweepLog.Entry> done = log.read();
@@ -143,12 +153,20 @@ public final class Sweep implements Callable<Integer> {
         Path list = folder.resolve("jvm" + jvm + ".jobs");
         Job.write(list, left);
         return Optional.of(ChildProcess.start(
+                java(jvm),
                 classPath,
                 folder.resolve("jvm" + jvm + ".out"),
                 List.of(
                         list.toString(),
                         log.path().toString(),
                         folder.resolve("jvm" + jvm + ".runs").toString())));
+    }
+
+    private Path java(int jvm) {
+        return secondJava
+                .filter(home -> jvm == 2)
+                .orElse(Path.of(System.getProperty("java.home")))
+                .resolve("bin/java");
     }
 
     private int end(Differences findings, List<Process> children) throws InterruptedException {
