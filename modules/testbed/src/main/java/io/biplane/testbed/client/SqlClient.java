@@ -389,12 +389,10 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     }
 
     private Behavior<Command> onPeerLost(PeerLost peer) {
-        if (!connection.concerns(peer)) {
-            return this;
-        }
-        if (connection.isReady() || phase == Phase.ENDED) {
+        boolean lost = connection.concerns(peer);
+        if (lost && (connection.isReady() || phase == Phase.ENDED)) {
             onConnectionGone(false, "08006");
-        } else {
+        } else if (lost) {
             connection.failed();
         }
         return this;
