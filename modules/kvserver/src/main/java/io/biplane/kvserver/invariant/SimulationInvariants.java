@@ -19,8 +19,6 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,8 +50,8 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     private long checkCount;
 
-    /** Times at which two replicas would have served while clocks were too far apart. */
-    private final List<BeyondLimit> beyondLimit = new ArrayList<>();
+    /** Of the times at which two replicas would have served while clocks were too far apart. */
+    private Optional<BeyondLimit> beyondLimit = Optional.empty();
 
     private Optional<String> differentRows = Optional.empty();
 
@@ -61,8 +59,9 @@ public final class SimulationInvariants implements ReplicaObserver {
      * A range that two replicas served, or would have, while clocks were too far apart.
      *
      * @param told what happened, by what the range is called
+     * @param count of all such breaks, of which this is the first
      */
-    public record BeyondLimit(RangeId range, UnaryOperator<String> told) {}
+    public record BeyondLimit(RangeId range, UnaryOperator<String> told, long count) {}
 
     /**
      * A watch that has seen nothing yet.
@@ -97,9 +96,13 @@ public final class SimulationInvariants implements ReplicaObserver {
         }
     }
 
-    /** The node's process has ended: the next one is not drained. */
+    /**
+     * The node's process has ended: the next one is not drained, and has no replica until it has
+     * started one. What those of the last remember may no longer be on the disk.
+     */
     public void ended(NodeId node) {
         drained.remove(node);
+        ranges.values().forEach(watch -> watch.probes.remove(node));
     }
 
     /** A watch over nodes whose clocks are always within the limit. */
@@ -109,12 +112,12 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     /** How often more than one replica served or would have, while clocks were beyond the limit. */
     public long beyondLimitCount() {
-        return beyondLimit.size();
+        return beyondLimit.map(BeyondLimit::count).orElse(0L);
     }
 
     /** The first such break; empty when there was none. */
     public Optional<BeyondLimit> beyondLimit() {
-        return beyondLimit.stream().findFirst();
+        return beyondLimit;
     }
 
     /**
@@ -128,7 +131,8 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     private void breaksBeyondLimit(RangeId range, UnaryOperator<String> told) {
-        beyondLimit.add(new BeyondLimit(range, told));
+        BeyondLimit first = beyondLimit.orElse(new BeyondLimit(range, told, 0));
+        beyondLimit = Optional.of(new BeyondLimit(first.range(), first.told(), first.count() + 1));
     }
 
     private RangeWatch watch(RangeId range) {

@@ -75,6 +75,18 @@ class SimulationInvariantsTest {
         watch.started(new RangeId(1), SECOND_NODE, () -> 0);
     }
 
+    /** The node runs again, and has not started its replica yet. */
+    @Test
+    void when_aProcessHasEnded_then_whatItsReplicaRemembersDoesNotCount() {
+        RangeId range = new RangeId(1);
+        watch.started(range, FIRST, () -> 1);
+        assertThat(watch.serves(range, FIRST)).isTrue();
+        watch.ended(FIRST);
+        watch.started(range, SECOND_NODE, () -> 2);
+        assertThat(watch.serves(range, FIRST)).isFalse();
+        watch.sweep();
+    }
+
     /**
      * Reading of n1's clock while it served at it, start of n2's lease, times left out, and whether
      * the run ends.
