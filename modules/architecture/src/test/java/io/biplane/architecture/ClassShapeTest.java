@@ -79,6 +79,8 @@ class ClassShapeTest {
         Class<?> parent = code.getDeclaringClass().getSuperclass();
         return parent != null
                 && Arrays.stream(parent.getMethods())
+                        .filter(method ->
+                                !method.getDeclaringClass().getName().startsWith("io.biplane."))
                         .anyMatch(method -> method.getName().equals(code.getName())
                                 && Arrays.equals(
                                         method.getParameterTypes(), code.getParameterTypes()));

@@ -15,7 +15,7 @@ public sealed interface Latency {
 
     /** Whether it is as good as no delay: below a nanosecond on average. */
     default boolean isZero() {
-        return meanNanos() == 0 && !(this instanceof Normal normal && normal.deviationNanos() > 0);
+        return meanNanos() == 0;
     }
 
     /** Always the same; draws nothing. */
@@ -75,6 +75,11 @@ public sealed interface Latency {
         public long draw(SimRandom random) {
             double z = NormalTable.quantile(random.nextDouble());
             return Math.max(0, meanNanos + (long) (deviationNanos * z));
+        }
+
+        @Override
+        public boolean isZero() {
+            return meanNanos == 0 && deviationNanos == 0;
         }
 
         @Override

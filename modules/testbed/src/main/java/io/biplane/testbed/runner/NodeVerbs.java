@@ -171,20 +171,26 @@ final class NodeVerbs {
     void moveNode(ProcessVerb.MoveNode verb, Firing firing) {
         SimNode from = nodes(firing).get(0);
         SimNode to = world.clusters().node(verb.to().toString());
-        List<SimNode> taken = world.clusters().nodes();
-        String obstacle = firing.nodes().size() > 1
-                ? "one machine takes one node, not " + firing.nodes().size()
-                : taken.contains(to)
-                        ? to.name() + " has a node already"
-                        : taken.contains(from) ? "" : from.name() + " has no node";
-        if (!obstacle.isEmpty()) {
-            firing.missed(StepOutcome.Ending.NO_EFFECT, obstacle);
+        Optional<String> obstacle = obstacleToMoving(firing.nodes().size(), from, to);
+        if (obstacle.isPresent()) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, obstacle.get());
             firing.progress().complete();
             return;
         }
         from.powerOff();
         to.takeDiskOf(from);
         boot(to, Optional.of(from.binary()), firing, firing.progress()::complete);
+    }
+
+    private Optional<String> obstacleToMoving(int nodeCount, SimNode from, SimNode to) {
+        List<SimNode> taken = world.clusters().nodes();
+        if (nodeCount > 1) {
+            return Optional.of("one machine takes one node, not " + nodeCount);
+        }
+        if (taken.contains(to)) {
+            return Optional.of(to.name() + " has a node already");
+        }
+        return taken.contains(from) ? Optional.empty() : Optional.of(from.name() + " has no node");
     }
 
     /** Complete when no replica is left on the nodes and their records say that they are gone. */
