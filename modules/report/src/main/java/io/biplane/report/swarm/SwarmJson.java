@@ -9,6 +9,7 @@ import io.biplane.testbed.runner.swarm.BuggifyCoverage;
 import io.biplane.testbed.runner.swarm.CanaryRun;
 import io.biplane.testbed.runner.swarm.ChangeCoverage;
 import io.biplane.testbed.runner.swarm.Floors;
+import io.biplane.testbed.runner.swarm.PhaseOutages;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -56,6 +57,7 @@ final class SwarmJson {
         strings("files", swarm.files().stream().map(Swarm.File::path).toList());
         json.writeNumberField("format", FORMAT);
         strings("missed", missed);
+        outages();
         share("repeated", swarm.repeated());
         json.writeNumberField("runs", swarm.runs().size());
         json.writeNumberField("runs_wanted", swarm.wanted());
@@ -91,6 +93,32 @@ final class SwarmJson {
             json.writeEndObject();
         }
         json.writeEndObject();
+    }
+
+    /** Runs in each bin, by phase; the last bin has no end. */
+    private void outages() throws IOException {
+        json.writeObjectFieldStart("outages");
+        numbers("bin_ends_seconds", PhaseOutages.BIN_SECONDS);
+        json.writeArrayFieldStart("phases");
+        for (PhaseOutages phase : swarm.outages()) {
+            json.writeStartObject();
+            json.writeNumberField("longest_nanos", phase.longestNanos());
+            json.writeStringField("phase", phase.phase());
+            json.writeStringField(
+                    "replay", swarm.file(phase.longest()).replayCommand(phase.longest()));
+            numbers("runs", phase.runs());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private void numbers(String name, List<Integer> values) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (int value : values) {
+            json.writeNumber(value);
+        }
+        json.writeEndArray();
     }
 
     private void canaries() throws IOException {

@@ -34,6 +34,7 @@ final class SwarmPage {
         failures();
         verdicts();
         faults();
+        OutageTable.write(swarm, html);
         sometimes();
         ChangeTable.write(swarm.changes(), html);
         buggified();
@@ -224,9 +225,14 @@ final class SwarmPage {
                 .map(trait -> trait.getKey() + " (" + trait.getValue().count() + " of all "
                         + trait.getValue().total() + " runs)")
                 .collect(Collectors.joining(", "));
-        if (runs.size() > 1 && !traits.isEmpty()) {
+        long known = runs.stream().filter(SwarmRun::isReachKnown).count();
+        if (known > 1 && !traits.isEmpty()) {
             html.append("<p>In each of ")
                     .append(Svg.escape(which))
+                    .append(
+                            known == runs.size()
+                                    ? ""
+                                    : ", as far as they came to their end (" + known + ")")
                     .append(": ")
                     .append(traits)
                     .append(".</p>\n");

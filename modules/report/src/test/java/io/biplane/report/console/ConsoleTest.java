@@ -214,7 +214,8 @@ class ConsoleTest {
                         List.of(),
                         List.of(read),
                         List.of(all),
-                        List.of(new Phase("before", 0, 10 * SECOND, List.of(read)))),
+                        List.of(new Phase("before", 0, 10 * SECOND, List.of(read))),
+                        List.of()),
                 new VariantResult.Findings(
                         checks,
                         thresholds,

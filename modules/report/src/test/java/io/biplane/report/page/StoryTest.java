@@ -68,7 +68,8 @@ final class StoryTest {
                         List.of(),
                         List.of(before),
                         List.of(),
-                        List.of(new Phase("before", 0, 5 * SECOND, List.of(before)))),
+                        List.of(new Phase("before", 0, 5 * SECOND, List.of(before))),
+                        List.of()),
                 new VariantResult.Findings(checks, List.of(), List.of(), List.of(), List.of()),
                 new VariantResult.Course(
                         steps, lanes, series, List.of(), ChangesSeen.NONE, Map.of()),

@@ -193,6 +193,17 @@ public final class Samples {
      * failed and none ended ok; and where it began. An empty name means all operations.
      */
     public Gap longestGap(String operation, Window window) {
+        Gap longest = new Gap(0, window.fromNanos());
+        for (Silences.Silence silence : silences(operation, window)) {
+            if (silence.nanos() > longest.nanos()) {
+                longest = new Gap(silence.nanos(), silence.fromNanos());
+            }
+        }
+        return longest;
+    }
+
+    /** All such stretches, however short, in order of time. */
+    public List<Silences.Silence> silences(String operation, Window window) {
         int wanted = wanted(operation);
         Silences silences =
                 new Silences(window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos()));
@@ -204,13 +215,7 @@ public final class Samples {
                         kinds[i] % OUTCOMES.length == Outcome.OK.ordinal());
             }
         }
-        Gap longest = new Gap(0, window.fromNanos());
-        for (Silences.Silence silence : silences.found()) {
-            if (silence.nanos() > longest.nanos()) {
-                longest = new Gap(silence.nanos(), silence.fromNanos());
-            }
-        }
-        return longest;
+        return silences.found();
     }
 
     /** A stretch without success. */

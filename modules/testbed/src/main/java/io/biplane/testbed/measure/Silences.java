@@ -60,13 +60,24 @@ public final class Silences {
         public long nanos() {
             return untilNanos - fromNanos;
         }
+
+        /** Whether it is long enough to be told as one. */
+        public boolean isOutage() {
+            return nanos() >= OUTAGE_NANOS_MIN;
+        }
+
+        /** How much of it lies in another stretch. */
+        public long nanosIn(Samples.Window window) {
+            return Math.max(
+                    0,
+                    Math.min(untilNanos, window.untilNanos())
+                            - Math.max(fromNanos, window.fromNanos()));
+        }
     }
 
     /** Those of at least a second, which are told as outages; in order of time. */
     public static List<Silence> outages(List<RawSample> operations, long endNanos) {
-        return of(operations, endNanos).stream()
-                .filter(silence -> silence.nanos() >= OUTAGE_NANOS_MIN)
-                .toList();
+        return of(operations, endNanos).stream().filter(Silence::isOutage).toList();
     }
 
     /** All stretches of the operations given, however short, from the run's zero until its end. */

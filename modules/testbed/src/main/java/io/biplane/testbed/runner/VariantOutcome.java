@@ -14,6 +14,7 @@ import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
@@ -153,7 +154,8 @@ final class VariantOutcome {
                 scenario.variant(),
                 verdict(checks, thresholds, notes, interrupted),
                 trace(simulation, endNanos),
-                new VariantResult.Traffic(seen.ticks(), operations(), virtualClusters(), phases),
+                new VariantResult.Traffic(
+                        seen.ticks(), operations(), virtualClusters(), phases, outages(endNanos)),
                 new VariantResult.Findings(
                         checks,
                         thresholds,
@@ -214,6 +216,13 @@ final class VariantOutcome {
             case FAILED -> RawSample.Ending.FAIL;
             case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
         };
+    }
+
+    private List<Silences.Silence> outages(long endNanos) {
+        return loads.samples().stream()
+                .flatMap(samples -> samples.silences("", new Samples.Window(0, endNanos)).stream())
+                .filter(Silences.Silence::isOutage)
+                .toList();
     }
 
     private List<OperationTotal> operations() {

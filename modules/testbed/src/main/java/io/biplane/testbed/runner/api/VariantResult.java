@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.api;
 
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
@@ -52,20 +53,24 @@ public record VariantResult(
      * @param virtualClusters totals over all operations, one a virtual cluster with load; load and
      *     operation are empty
      * @param phases stretches between the timeline's events, with latencies in each
+     * @param outages of each load, load after load
      */
     public record Traffic(
             List<Tick> ticks,
             List<OperationTotal> operations,
             List<OperationTotal> virtualClusters,
-            List<Phase> phases) {
+            List<Phase> phases,
+            List<Silences.Silence> outages) {
         /** Of a run without clients. */
-        public static final Traffic NONE = new Traffic(List.of(), List.of(), List.of(), List.of());
+        public static final Traffic NONE =
+                new Traffic(List.of(), List.of(), List.of(), List.of(), List.of());
 
         public Traffic {
             ticks = List.copyOf(ticks);
             operations = List.copyOf(operations);
             virtualClusters = List.copyOf(virtualClusters);
             phases = List.copyOf(phases);
+            outages = List.copyOf(outages);
         }
 
         /**

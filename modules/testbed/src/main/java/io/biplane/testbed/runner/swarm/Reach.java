@@ -24,16 +24,23 @@ import java.util.TreeSet;
  * @param recovery what clients had after the last fault, of the variant that had least
  * @param changes kinds of state change that any variant saw, and during which faults
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
+ * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
  */
 public record Reach(
         Map<String, Integer> faults,
         long acknowledged,
         Recovery recovery,
         ChangesSeen changes,
-        Map<String, Long> buggified) {
+        Map<String, Long> buggified,
+        Map<String, Long> outages) {
     /** A run of which nothing is known. */
-    public static final Reach NONE =
-            new Reach(new TreeMap<>(), 0, Recovery.NO_CALM, ChangesSeen.NONE, new TreeMap<>());
+    public static final Reach NONE = new Reach(
+            new TreeMap<>(),
+            0,
+            Recovery.NO_CALM,
+            ChangesSeen.NONE,
+            new TreeMap<>(),
+            new TreeMap<>());
 
     /** Steps that ended so left the cluster as it was. */
     private static final Set<StepOutcome.Ending> WITHOUT_EFFECT = EnumSet.of(
@@ -54,6 +61,7 @@ public record Reach(
     public Reach {
         faults = Collections.unmodifiableMap(new TreeMap<>(faults));
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
+        outages = Collections.unmodifiableMap(new TreeMap<>(outages));
     }
 
     /** The faults that took effect, and the points that fired. */
@@ -66,12 +74,22 @@ public record Reach(
     /** Of a run that came to its end. */
     static Reach of(RunResult result) {
         TreeMap<String, Integer> faults = new TreeMap<>();
-        result.variants().forEach(variant -> count(variant, faults));
+        result.variants().stream()
+                .flatMap(variant -> effectiveFaults(variant).stream())
+                .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
         TreeMap<String, Long> buggified = new TreeMap<>();
         result.variants()
                 .forEach(variant -> variant.course()
                         .buggified()
                         .forEach((point, fired) -> buggified.merge(point, fired, Long::sum)));
+        TreeMap<String, Long> outages = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            PhaseOutages.longest(
+                            effectiveFaults(variant),
+                            variant.traffic().outages(),
+                            variant.trace().endedAtNanos())
+                    .forEach((phase, nanos) -> outages.merge(phase, nanos, Math::max));
+        }
         return new Reach(
                 faults,
                 result.variants().stream()
@@ -85,17 +103,18 @@ public record Reach(
                 result.variants().stream()
                         .map(variant -> variant.course().changes())
                         .reduce(ChangesSeen.NONE, ChangesSeen::or),
-                buggified);
+                buggified,
+                outages);
     }
 
-    private static void count(VariantResult variant, TreeMap<String, Integer> faults) {
+    private static List<FaultWindow> effectiveFaults(VariantResult variant) {
         Set<String> idle = new TreeSet<>();
         variant.findings().steps().stream()
                 .filter(step -> WITHOUT_EFFECT.contains(step.ending()))
                 .forEach(step -> idle.add(step.step()));
-        variant.course().faults().stream()
+        return variant.course().faults().stream()
                 .filter(fault -> fault.action().isFault() && !idle.contains(fault.step()))
-                .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
+                .toList();
     }
 
     private static long ok(List<OperationTotal> totals) {

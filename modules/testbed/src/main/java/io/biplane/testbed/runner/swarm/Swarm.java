@@ -131,8 +131,8 @@ public record Swarm(
 
     private static List<Set<String>> traits(List<SwarmRun> runs) {
         return runs.stream()
+                .filter(SwarmRun::isReachKnown)
                 .map(SwarmRun::reach)
-                .filter(reach -> !reach.equals(Reach.NONE))
                 .map(Reach::traits)
                 .toList();
     }
@@ -158,6 +158,11 @@ public record Swarm(
     /** Which state changes the runs saw, and during which faults. */
     public ChangeCoverage changes() {
         return ChangeCoverage.of(faults().keySet(), runs);
+    }
+
+    /** How long clients had nothing, phase by phase. */
+    public List<PhaseOutages> outages() {
+        return PhaseOutages.of(runs);
     }
 
     /** What the runs did at each point of {@code buggify}; empty when none was active in any. */

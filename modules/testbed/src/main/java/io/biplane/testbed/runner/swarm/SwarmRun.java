@@ -116,6 +116,11 @@ public record SwarmRun(
                         drawsOf.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
+    /** Whether it came to its end; of others nobody knows how far they got. */
+    public boolean isReachKnown() {
+        return !reach.equals(Reach.NONE);
+    }
+
     /** The worst thing that was broken. */
     public Optional<FailureClass> failure() {
         return run.flatMap(known -> known.failures().stream().findFirst());

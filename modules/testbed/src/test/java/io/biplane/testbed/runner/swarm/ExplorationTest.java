@@ -57,6 +57,7 @@ class ExplorationTest {
                 1,
                 Reach.Recovery.SERVED,
                 ChangesSeen.of(Map.of(ChangesSeen.WHOLE_RUN, kinds)),
+                Map.of(),
                 Map.of());
         SwarmRun ended = SwarmRun.ranOut(file.file(), seed);
         return new SwarmRun(

@@ -22,7 +22,8 @@ class SharedTraitsTest {
                 1,
                 Reach.Recovery.SERVED,
                 ChangesSeen.NONE,
-                Map.of("liveness.beat_skipped", skippedBeats));
+                Map.of("liveness.beat_skipped", skippedBeats),
+                Map.of());
         return new SwarmRun(
                 "a.yaml",
                 1,
