@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: a link loses packets in bursts
 description: >-
-  For half a second nothing passes, then everything. TCP waits twice as long with each try, so an operation may take longer than the
-  burst it met; nothing is lost, and no lease moves.
+  For 300 ms on average nothing passes, then everything. TCP waits twice as long with each try, so an operation may take longer than the
+  burst it met; nothing is lost. With one seed in fifty, try after try meets a burst until the leaseholder loses its peers' support,
+  and the lease moves.
 
 clusters:
   east:
@@ -18,9 +19,10 @@ timeline:
   - { at: 2s, id: bursts, slow_network: { from: leaseholder(main.kv), loss: 20%, burst: 300ms }, for: 8s }
 
 warmup: 0s
-horizon: 14s
+horizon: 20s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall: { kv.errors: 0 }
-  within 2s of bursts: { kv.max: < 500ms }
+  # The last burst may cost the lease, which is taken over within 7.1 s.
+  within 8s of bursts: { kv.max: < 500ms }

@@ -26,5 +26,6 @@ horizon: 20s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  # A leader lease is taken over within 6.7 s. Without the budget nobody could serve from 2s until after 10s.
-  overall: { kv.unavailable: < 7s }
+  # The node that is just back lags, so only the other one can be elected. It may ask while the first still supports the dead leader,
+  # for 3.1 s at most, and asks again within 4 s; then clients try again. Without the budget nobody could serve from 2s until after 10s.
+  overall: { kv.unavailable: < 7.5s }

@@ -12,6 +12,11 @@ clusters:
     replication: 5
     virtual_clusters:
       main: { ranges: 1 }
+    # Neighbours. A holder that does not reach the liveness range loses its epoch lease, until its heartbeats go by way of another
+    # node: 4 s without service, which is what outages/lease-liveness-link is about.
+    replicas:
+      main.kv: { nodes: [n1, n2, n3, n4, n5], lease: n1 }
+      system.liveness: { nodes: [n1, n2, n3, n4, n5], lease: n2 }
 
 load:
   kv: { workload: kv, clients: 10, rate: 40/s, read_percent: 50, keys: 20, timeout: 30s }
