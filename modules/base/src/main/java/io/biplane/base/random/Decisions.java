@@ -10,14 +10,16 @@ import java.util.function.Predicate;
  *
  * <p>A prescribed value replaces the drawn one at the same stream and index; draws that are not on
  * the list keep what the seed gives. So a run can be shortened by editing the list (setting a value
- * to 0 takes a fault away) without any other draw shifting. Off by default: then streams are handed
- * out without a tap and cost nothing.
+ * to 0 takes a fault away) without any other draw shifting. Off by default: then draws are only
+ * counted.
  */
 public final class Decisions {
     private final Predicate<String> streams;
     private final boolean recording;
     private final List<Decision> recorded = new ArrayList<>();
     private final TreeMap<String, TreeMap<Long, Long>> prescribed = new TreeMap<>();
+    /** Draws of all streams that were opened here, recorded or not. */
+    private long drawCount;
 
     private Decisions(Predicate<String> streams, boolean recording, List<Decision> prescription) {
         this.streams = streams;
@@ -49,10 +51,20 @@ public final class Decisions {
         return List.copyOf(recorded);
     }
 
+    /** How many there were so far, of all streams. */
+    public long drawCount() {
+        return drawCount;
+    }
+
     /** Opens a stream under these decisions. */
     public SimRandom open(long seed, String name) {
         boolean wanted = streams.test(name) && (recording || prescribed.containsKey(name));
-        return wanted ? new SimRandom(seed, name, tap(name)) : new SimRandom(seed, name);
+        return new SimRandom(seed, name, wanted ? tap(name) : this::count);
+    }
+
+    private long count(long bound, long drawn) {
+        drawCount++;
+        return drawn;
     }
 
     private DrawTap tap(String name) {
@@ -65,7 +77,7 @@ public final class Decisions {
                 used = drawn;
             }
             recorded.add(new Decision(name, index, bound, used));
-            return used;
+            return count(bound, used);
         };
     }
 }

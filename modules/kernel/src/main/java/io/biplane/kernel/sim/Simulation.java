@@ -334,6 +334,11 @@ public final class Simulation implements AutoCloseable {
         return streams.stream(stream);
     }
 
+    /** How many decisions were drawn so far, from all streams. */
+    public long drawCount() {
+        return decisions.drawCount();
+    }
+
     /**
      * Gives the run another future: all streams draw from now on what another seed gives them. What
      * was drawn before stays, latencies of packets under way too.

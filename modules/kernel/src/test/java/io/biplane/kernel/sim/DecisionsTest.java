@@ -53,6 +53,17 @@ class DecisionsTest {
         assertThat(run(6, Decisions.off()).digest()).isNotEqualTo(plain.digest());
     }
 
+    @Test
+    void draws_are_counted_whether_they_are_recorded_or_not() {
+        Decisions plain = Decisions.off();
+        Decisions some = Decisions.recording(name -> name.startsWith("fault."));
+        run(5, plain);
+        run(5, some);
+        Decisions all = Decisions.recording(name -> true);
+        run(5, all);
+        assertThat(plain.drawCount()).isEqualTo(some.drawCount()).isEqualTo(all.recorded().size());
+    }
+
     /** Taking one loss out of the list delivers exactly one message more; nothing else shifts. */
     @Test
     void when_aFaultIsEditedOutOfTheList_then_onlyThatFaultIsGone() {
