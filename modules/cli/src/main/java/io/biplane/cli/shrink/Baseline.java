@@ -18,6 +18,7 @@ import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.shrink.Cuts;
+import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
@@ -178,6 +179,11 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                 .filter(threshold -> threshold.text().equals(failure.name()))
                 .anyMatch(threshold -> threshold.metric() instanceof Metric.OfLoad ofLoad
                         && OF_MANY.contains(ofLoad.metric()));
+    }
+
+    /** How much there is until the failure is over. */
+    public Size size() {
+        return Size.of(scenario, endNanos());
     }
 
     /** When the failure was over: no later moment has anything to do with it. */

@@ -5,7 +5,6 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
@@ -50,8 +49,7 @@ final class Shrinking {
                 + failing.file().seed());
         Baseline baseline =
                 Baseline.of(failing, variant, judge, environment.interruption()::isRequested);
-        Size before = Size.of(baseline.scenario(), baseline.endNanos());
-        say(baseline.failure() + ": " + before);
+        say(baseline.failure() + ": " + baseline.size());
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Trials trials = new Trials(
                     judge,
@@ -59,20 +57,15 @@ final class Shrinking {
                     threads.executor(),
                     () -> environment.interruption().isRequested()
                             || environment.nanos().getAsLong() - startedAt > means.budgetNanos());
-            Shrinker shrinker = new Shrinker(
-                    judge, trials, baseline.tree(), file -> progress(file, trials, startedAt));
-            Tree smallest = shrinker.shrink(baseline);
+            Smallest smallest =
+                    Smallest.of(judge, baseline, trials, file -> progress(file, trials, startedAt));
             say(String.format(
                     Locale.ROOT,
                     "%d tried in %.1f s%s",
                     trials.count(),
                     (environment.nanos().getAsLong() - startedAt) / 1e9,
                     trials.isOver() ? "; more might go with a larger --budget" : ""));
-            return tell(
-                    baseline,
-                    before,
-                    TreeWriter.write(ScenarioKeys.SCENARIO.shorten(smallest)),
-                    trials);
+            return tell(smallest, trials);
         }
     }
 
@@ -98,18 +91,17 @@ final class Shrinking {
         return Size.of(scenario, scenario.horizonNanos());
     }
 
-    private ExitCode tell(Baseline baseline, Size before, String text, Trials trials)
-            throws IOException {
+    private ExitCode tell(Smallest smallest, Trials trials) throws IOException {
         boolean isInterrupted = environment.interruption().isRequested();
-        Size after = size(text);
-        String title = baseline.failure() + " with " + after + "; was " + before;
+        Baseline baseline = smallest.baseline();
+        String text = smallest.text();
+        String title = baseline.failure() + " with " + smallest.size() + "; was " + baseline.size();
         String replay = "biplane replay " + result.path() + " --seed "
                 + baseline.scenario().seed();
         // Written first: whatever happens from here on, the file is there.
         result.write(title, List.of("replay: " + replay, ""), text);
-        List<String> told = isInterrupted
-                ? List.of("interrupted before it was told")
-                : Chronology.of(judge.read(text).orElseThrow(), judge);
+        List<String> told =
+                isInterrupted ? List.of("interrupted before it was told") : smallest.story();
         List<String> head = new ArrayList<>(List.of("replay: " + replay, ""));
         head.addAll(told);
         result.write(title, head, text);

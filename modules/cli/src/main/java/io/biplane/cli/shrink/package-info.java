@@ -5,7 +5,8 @@
  * <p>Entry type: {@link io.biplane.cli.shrink.ShrinkCommand}. {@code Baseline} finds the variant
  * and the kind of failure; {@code Shrinker} makes the file smaller, by {@code Cuts} and by
  * {@code DeltaDebugging}; {@code Trials} runs what they propose, several at once; {@code FreshRun}
- * sees the result again in another process; {@code Chronology} tells it.
+ * sees the result again in another process; {@code Chronology} tells it. {@code Smallest} is all
+ * that for whoever shrinks without the command.
  *
  * <p>Invariants: what is tried is the text of a scenario file, read and run as anybody's is, so
  * that a result is a file that replays. A text that is no scenario does not fail. Of texts tried at
