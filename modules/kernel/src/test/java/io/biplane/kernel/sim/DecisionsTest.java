@@ -61,7 +61,9 @@ class DecisionsTest {
         run(5, some);
         Decisions all = Decisions.recording(name -> true);
         run(5, all);
-        assertThat(plain.drawCount()).isEqualTo(some.drawCount()).isEqualTo(all.recorded().size());
+        assertThat(plain.drawCount())
+                .isEqualTo(some.drawCount())
+                .isEqualTo(all.recorded().size());
     }
 
     /** Taking one loss out of the list delivers exactly one message more; nothing else shifts. */
