@@ -116,7 +116,7 @@ final class Shrinker {
 
     private void steps() {
         Tree whole = best;
-        leaveOut(Cuts.steps(whole), kept -> Cuts.withSteps(whole, kept));
+        leaveOut(Cuts.steps(whole), kept -> Cuts.keeping(whole, kept));
     }
 
     private void points() {
@@ -141,7 +141,7 @@ final class Shrinker {
         for (Tree step : steps) {
             List<Tree> rest = new ArrayList<>(steps);
             rest.remove(step);
-            candidates.add(Cuts.withSteps(busy, rest));
+            candidates.add(Cuts.withSteps(busy, Cuts.steps(Cuts.keeping(best, rest))));
         }
         return firstOf(candidates).isPresent();
     }

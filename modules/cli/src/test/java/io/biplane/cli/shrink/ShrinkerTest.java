@@ -119,6 +119,29 @@ class ShrinkerTest {
                 .doesNotContain("description", "expect", "cores", "loss", "other");
     }
 
+    /** The first and a middle link go; before, each step held on to all that it waited for. */
+    @Test
+    void when_stepsWaitForEachOther_then_anyOfThemCanGo() throws Exception {
+        String chain = """
+                scenario: a chain
+                clusters: { east: { nodes: 3 } }
+                timeline:
+                  - { at: 2s, id: first, restart: n1 }
+                  - { after: first, id: second, restart: n2 }
+                  - { after: second, id: third, restart: n3 }
+                  - { after: third, wait: 1s, id: fourth, restart: n1 }
+                horizon: 40s
+                """;
+        Predicate<Scenario> needs = scenario -> has(scenario, "second") && has(scenario, "fourth");
+
+        Shrunk shrunk = shrink(engine(needs, scenario -> false), 1, chain);
+
+        assertThat(shrunk.scenario().timeline())
+                .extracting(step -> step.id())
+                .containsExactly("second", "fourth");
+        assertThat(shrunk.text()).contains("at: 2s", "after: second");
+    }
+
     /** Every bound is broken as long as there are operations, however few. */
     private static final ScenarioEngine BREAKS_BOUNDS = (request, observer) -> {
         Scenario scenario = request.header().first();

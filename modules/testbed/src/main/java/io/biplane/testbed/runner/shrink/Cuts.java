@@ -16,7 +16,10 @@ import io.biplane.testbed.runner.shrink.Size.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
  * Ways to make a scenario file smaller. Each gives a new tree, which need not be a file that can
@@ -29,6 +32,7 @@ public final class Cuts {
     public static final String ANY_NODE = "any_node";
 
     private static final String AT = StepKeys.AT.name();
+    private static final String AFTER = StepKeys.AFTER.name();
     private static final String FOR = StepKeys.FOR.name();
     private static final SourcePosition NOWHERE = new SourcePosition("shrunk", 1, 1, "");
 
@@ -58,6 +62,39 @@ public final class Cuts {
         return steps.isEmpty()
                 ? Overlay.without(file, TIMELINE)
                 : with(file, new Tree.Sequence(steps, NOWHERE), TIMELINE);
+    }
+
+    /**
+     * The file with these of its steps alone. One that waited for a step that is gone waits for
+     * what that one waited for, so that any link of a chain can go.
+     */
+    public static Tree keeping(Tree file, List<Tree> kept) {
+        Map<String, Tree> gone = new TreeMap<>();
+        for (Tree step : steps(file)) {
+            if (!kept.contains(step)) {
+                text(step, StepKeys.ID.name()).ifPresent(id -> gone.put(id, step));
+            }
+        }
+        return withSteps(file, kept.stream().map(step -> relinked(step, gone)).toList());
+    }
+
+    private static Tree relinked(Tree step, Map<String, Tree> gone) {
+        Optional<Tree> before = text(step, AFTER).map(gone::get);
+        if (before.isEmpty()) {
+            return step;
+        }
+        Tree first = relinked(before.get(), gone);
+        if (first.at(AFTER).isPresent()) {
+            return with(step, first.at(AFTER).get(), AFTER);
+        }
+        Tree free = Overlay.without(Overlay.without(step, AFTER), StepKeys.WAIT.name());
+        return first.at(AT).map(at -> with(free, at, AT)).orElse(step);
+    }
+
+    private static Optional<String> text(Tree tree, String key) {
+        return tree.at(key)
+                .filter(Tree.Scalar.class::isInstance)
+                .map(scalar -> ((Tree.Scalar) scalar).text());
     }
 
     /** The file that ends at an instant, with what it has until then. */
