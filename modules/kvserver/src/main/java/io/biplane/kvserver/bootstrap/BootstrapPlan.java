@@ -150,7 +150,11 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
                         rows.subMap(span.start(), span.end()).entrySet()) {
                     held.add(new RangeSeed.Row(row.getKey(), row.getValue()));
                 }
-                seeds.add(new RangeSeed(descriptor, descriptor.replicas().get(0).node(), held));
+                seeds.add(new RangeSeed(
+                        descriptor,
+                        descriptor.replicas().get(0).node(),
+                        pinnedByStart.containsKey(span.start()),
+                        held));
             }
             return new BootstrapPlan(seeds);
         }

@@ -3,6 +3,7 @@ package io.biplane.testbed.cluster;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.testbed.invariant.ClusterIsolation;
 
 import java.util.LinkedHashMap;
@@ -16,6 +17,9 @@ import java.util.Optional;
  * {@code east.main} where there are several. All methods are control.
  */
 public final class SimClusters {
+    /** After so long a transfer of the set-up is asked for again. Our choice: a far round trip. */
+    private static final long TRANSFER_NANOS = 500_000_000L;
+
     /** By name, in the order they were given; the only one has the empty name. */
     private final Map<String, SimCluster> clusters = new LinkedHashMap<>();
 
@@ -177,5 +181,35 @@ public final class SimClusters {
             areReady &= cluster.runUntilReady(endAtNanos - sim.nowNanos());
         }
         return areReady;
+    }
+
+    /**
+     * Hands the leases of pinned ranges to the nodes that were named for them, and runs the
+     * simulation until they are there; false when that took longer than the limit in virtual time.
+     * Such a node campaigns first, and yet loses the election when it is the last to start.
+     */
+    public boolean runUntilLeasesArePlaced(long limitNanos) {
+        Simulation sim = all().get(0).simulation();
+        long endAtNanos = sim.nowNanos() + limitNanos;
+        for (SimCluster cluster : clusters.values()) {
+            for (RangeSeed seed : cluster.plan().seeds()) {
+                while (isMisplaced(seed, cluster)) {
+                    if (sim.nowNanos() >= endAtNanos) {
+                        return false;
+                    }
+                    cluster.transferLease(seed.descriptor().id(), seed.preferredLeaseholder());
+                    sim.runFor(TRANSFER_NANOS);
+                }
+            }
+        }
+        return true;
+    }
+
+    /** A node that has ended itself takes no lease. */
+    private static boolean isMisplaced(RangeSeed seed, SimCluster cluster) {
+        NodeId wanted = seed.preferredLeaseholder();
+        return seed.isPinned()
+                && cluster.nodeOf(wanted).filter(SimNode::isRunning).isPresent()
+                && !cluster.leaseholder(seed.descriptor().id()).equals(Optional.of(wanted));
     }
 }

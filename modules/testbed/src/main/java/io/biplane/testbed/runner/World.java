@@ -107,6 +107,10 @@ final class World {
             throw new SetUpFailed(
                     "the cluster was not ready after 120 virtual seconds" + selfEnded());
         }
+        if (!clusters.runUntilLeasesArePlaced(BOOT_PATIENCE_NANOS)) {
+            throw new SetUpFailed("a lease was not on the node that 'replicas' names for it"
+                    + " after 120 virtual seconds");
+        }
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
     }
 
