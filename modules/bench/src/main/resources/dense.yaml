@@ -26,11 +26,12 @@ timeline:
   - { every: 2s..5s, between: [1s, 11s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-200ms, -100ms, 100ms, 200ms] } }, for: 1s..4s }
   - { every: 1s..3s, between: [1s, 11s], id: moves, transfer_lease: { range: main.kv, to: { one_of: [n1, n2, n3] } } }
   - { at: 12s, id: calm, heal: {} }
-  # What was asked for before has come to its end.
-  - { at: 25s, id: settled, heal: {} }
+  # A cluster of which all nodes were down serves again within 15 s, and what was asked for until then has 8 s to come to its end.
+  # A bound that one seed in a hundred breaks anyway would find any bug that changes the course of a run.
+  - { at: 35s, id: settled, heal: {} }
 
 warmup: 0s
-horizon: 28s
+horizon: 37s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), no_lost_writes(bank), bank_total(bank)]

@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads {@code planted-bugs.txt}, whose own head explains its form. */
 final class Catalogue {
@@ -15,7 +18,7 @@ final class Catalogue {
     /** The scenario of bugs that name none. */
     private static final String DENSE = "modules/bench/src/main/resources/dense.yaml";
 
-    private final List<PlantedBug> bugs = new ArrayList<>();
+    private final List<Lines> bugs = new ArrayList<>();
     private String area = "";
 
     private Catalogue() {}
@@ -40,7 +43,7 @@ final class Catalogue {
                         FILE + ":" + number + ": " + wrong.getMessage(), wrong);
             }
         }
-        return List.copyOf(catalogue.bugs);
+        return catalogue.bugs.stream().map(Lines::bug).toList();
     }
 
     private void add(String line) {
@@ -49,43 +52,41 @@ final class Catalogue {
         String rest = line.substring(space + 1);
         switch (word) {
             case "area" -> area = rest;
-            case "bug" -> bugs.add(new PlantedBug(rest, area, "", DENSE, List.of(), ""));
-            case "plants" -> {
-                PlantedBug bug = last();
-                put(bug, rest, bug.scenario(), bug.changes(), bug.survives());
-            }
-            case "with" -> {
-                PlantedBug bug = last();
-                put(bug, bug.plants(), rest, bug.changes(), bug.survives());
-            }
-            case "in" -> {
-                PlantedBug bug = last();
-                List<Change> changes = new ArrayList<>(bug.changes());
+            case "bug" -> bugs.add(new Lines(rest, area));
+            case "plants", "with", "for", "survives" -> last().words().put(word, rest);
+            case "in" ->
                 // A changed source knows nothing of this package.
-                changes.add(Change.parse(rest.replace("Planted.", Planted.class.getName() + ".")));
-                put(bug, bug.plants(), bug.scenario(), changes, bug.survives());
-            }
-            case "survives" -> {
-                PlantedBug bug = last();
-                put(bug, bug.plants(), bug.scenario(), bug.changes(), rest);
-            }
+                last().changes()
+                        .add(Change.parse(rest.replace("Planted.", Planted.class.getName() + ".")));
             default ->
                 throw new IllegalArgumentException(
-                        "'" + word + "' is none of area, bug, plants, with, in, survives");
+                        "'" + word + "' is none of area, bug, plants, with, for, in, survives");
         }
     }
 
-    private PlantedBug last() {
+    private Lines last() {
         if (bugs.isEmpty()) {
             throw new IllegalArgumentException("a line before the first 'bug'");
         }
         return bugs.get(bugs.size() - 1);
     }
 
-    private void put(
-            PlantedBug bug, String plants, String scenario, List<Change> changes, String survives) {
-        bugs.set(
-                bugs.size() - 1,
-                new PlantedBug(bug.name(), bug.area(), plants, scenario, changes, survives));
+    /** What was read of one bug so far. */
+    private record Lines(
+            String name, String area, Map<String, String> words, List<Change> changes) {
+        Lines(String name, String area) {
+            this(name, area, new TreeMap<>(), new ArrayList<>());
+        }
+
+        PlantedBug bug() {
+            return new PlantedBug(
+                    name,
+                    area,
+                    words.getOrDefault("plants", ""),
+                    words.getOrDefault("with", DENSE),
+                    Optional.ofNullable(words.get("for")).map(Property::named),
+                    changes,
+                    words.getOrDefault("survives", ""));
+        }
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -30,13 +31,13 @@ import java.util.concurrent.Executors;
         usageHelpAutoWidth = false,
         description = {
             "Plant a bug in a copy of the sources, run seeds of a scenario until one breaks, and "
-                    + "tell what noticed; then the next bug.",
+                    + "tell what noticed; shrink that run; then the next bug.",
             "A bug counts as found only if it did something in the seed that broke, and the seed "
-                    + "holds without it."
+                    + "and the small file hold without it."
         },
         footer = {
             "",
-            "Exit codes: 0 every bug was found, or is known to survive; 1 some were not; 2 wrong "
+            "Exit codes: 0 every bug was found, or is known to survive; 1 some were not, or a seed breaks without any; 2 wrong "
                     + "usage; 4 a change does not fit the sources."
         })
 public final class MutantsCommand implements Callable<Integer> {
@@ -54,8 +55,8 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "A..B|A,B,...",
-            defaultValue = "1..1000",
-            description = "Seeds to try, in this order. Default: 1..1000.")
+            defaultValue = "1..10000",
+            description = "Seeds to try, in this order. Default: 1..10000.")
     private String seeds;
 
     @Option(
@@ -74,6 +75,16 @@ public final class MutantsCommand implements Callable<Integer> {
     private String budget;
 
     @Option(
+            names = "--shrink-budget",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "Processor time for shrinking the run that found a bug. Default: 60s.")
+    private String shrinkBudget;
+
+    @Option(names = "--no-shrink", description = "Only look for the bugs.")
+    private boolean isNotShrinking;
+
+    @Option(
             names = "--jobs",
             paramLabel = "N",
             description = "Bugs looked for at the same time. Default: the machine's processors.")
@@ -82,8 +93,9 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for findings.tsv and table.md; what they say of other bugs stays."
-                    + " Default: store/mutants.")
+            description =
+                    "Folder for table.md, stories.md and their figures; what they say of other bugs stays."
+                            + " Default: store/mutants.")
     private Optional<Path> folder = Optional.empty();
 
     @Option(names = "--list", description = "Print the bugs' names and plant none.")
@@ -148,7 +160,7 @@ public final class MutantsCommand implements Callable<Integer> {
         Hunt hunt = new Hunt(
                 new Hunt.Build(sources, classPath, root.resolve("target/mutants")),
                 seedList(),
-                budgetNanos());
+                budgets());
         Runtime.getRuntime().addShutdownHook(new Thread(hunt::close, "children"));
         Findings findings = Findings.in(own);
         search(hunt, wanted, finding -> findings.add(finding, catalogue));
@@ -157,8 +169,10 @@ public final class MutantsCommand implements Callable<Integer> {
                 .filter(bug -> !findings.isFound(bug))
                 .count();
         out.println(wanted.stream().filter(findings::isFound).count() + " of " + wanted.size()
-                + " found; " + own.resolve(Findings.TABLE));
-        return missed == 0 ? ExitCode.OK.number() : ExitCode.BROKEN.number();
+                + " found; " + own.resolve(FindingPages.TABLE));
+        List<String> anyway = hunt.brokenAnyway();
+        anyway.forEach(seed -> out.println("broken without any planted bug: " + seed));
+        return missed == 0 && anyway.isEmpty() ? ExitCode.OK.number() : ExitCode.BROKEN.number();
     }
 
     /** Keeps what was found, at once: whoever ends the command loses nothing. */
@@ -227,7 +241,13 @@ public final class MutantsCommand implements Callable<Integer> {
         }
     }
 
-    private long budgetNanos() {
-        return BudgetText.nanos("--budget", budget, "0, such as 60s");
+    private Hunt.Budget budgets() {
+        String remedy = "0, such as 60s";
+        return new Hunt.Budget(
+                BudgetText.nanos("--budget", budget, remedy),
+                isNotShrinking
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(
+                                BudgetText.nanos("--shrink-budget", shrinkBudget, remedy)));
     }
 }

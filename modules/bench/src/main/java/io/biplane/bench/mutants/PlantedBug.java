@@ -1,6 +1,7 @@
 package io.biplane.bench.mutants;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A mistake that an expert might make, and what it does to the sources.
@@ -9,6 +10,7 @@ import java.util.List;
  * @param area what part of the product it is in
  * @param plants the mistake in words
  * @param scenario the file that looks for it, in the checkout
+ * @param aim the one property that has to notice it; empty: any
  * @param changes of sources; at least one of them marks that it ran ({@link Planted})
  * @param survives why nothing finds it and what was done; empty when it has to be found
  */
@@ -17,6 +19,7 @@ record PlantedBug(
         String area,
         String plants,
         String scenario,
+        Optional<Property> aim,
         List<Change> changes,
         String survives) {
     PlantedBug {
@@ -25,7 +28,15 @@ record PlantedBug(
 
     /** The same, looked for with another scenario. */
     PlantedBug with(String file) {
-        return new PlantedBug(name, area, plants, file, changes, survives);
+        return new PlantedBug(name, area, plants, file, aim, changes, survives);
+    }
+
+    /**
+     * Whether seeds draw a part of the scenario, as in a swarm. Not where it is about
+     * {@code sometimes}, which a swarm judges over all seeds.
+     */
+    boolean isDrawn() {
+        return aim.filter(Property.SOMETIMES::equals).isEmpty();
     }
 
     /** Whether a run can tell that it met the bug. */

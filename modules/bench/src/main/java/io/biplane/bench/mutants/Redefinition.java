@@ -31,6 +31,11 @@ public final class Redefinition {
         machine = Optional.of(instrumentation);
     }
 
+    /** Whether this virtual machine was started with the {@link #agent}. */
+    static boolean isPossible() {
+        return machine.isPresent();
+    }
+
     /** Makes the jar to name behind {@code -javaagent:}; it says where this class is, no more. */
     static Path agent(Path folder) throws IOException {
         Manifest manifest = new Manifest();

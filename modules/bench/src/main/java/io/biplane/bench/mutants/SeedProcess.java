@@ -32,7 +32,7 @@ final class SeedProcess implements AutoCloseable {
                 .filter(flag -> flag.startsWith("--add-")
                         || flag.startsWith("-Dchronicle")
                         || flag.startsWith("-Dfile.encoding")
-                        || flag.startsWith("-XX:Tiered"))
+                        || flag.matches("-XX:.*(Tiered|Inline|HugePages).*"))
                 .forEach(command::add);
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"));
         command.addAll(flags);
@@ -48,9 +48,9 @@ final class SeedProcess implements AutoCloseable {
     /**
      * Has a job done.
      *
-     * @return a line a seed; empty when the changed classes need a process of their own
+     * @return what it printed; empty when the changed classes need a process of their own
      */
-    Optional<List<SeedLine>> run(Seeds.Job job) throws IOException {
+    Optional<List<String>> run(Seeds.Job job) throws IOException {
         jobs.write(job.line() + "\n");
         jobs.flush();
         List<String> lines = new ArrayList<>();
@@ -62,7 +62,7 @@ final class SeedProcess implements AutoCloseable {
         if (line == null) {
             throw new IOException("the process for " + job.bug() + " has ended; see " + errors);
         }
-        return lines.contains(Seeds.UNFIT) ? Optional.empty() : Optional.of(SeedLine.in(lines));
+        return lines.contains(Seeds.UNFIT) ? Optional.empty() : Optional.of(lines);
     }
 
     @Override

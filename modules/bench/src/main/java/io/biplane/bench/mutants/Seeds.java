@@ -3,6 +3,7 @@ package io.biplane.bench.mutants;
 import com.sun.management.OperatingSystemMXBean;
 
 import io.biplane.cli.seeds.SeedList;
+import io.biplane.cli.shrink.Judge;
 import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.raft.simulation.Storm;
 import io.biplane.scenario.language.InvalidScenario;
@@ -35,8 +36,14 @@ final class Seeds {
     /** Says that the changed classes need a process of their own; an end follows. */
     static final String UNFIT = "unfit";
 
+    /** Before the text of a {@link Shrunk}. */
+    static final String SHRUNK = "shrunk\t";
+
     /** In place of a scenario's file: a Raft group alone, harassed ({@link Storm}). */
     static final String STORM = "storm";
+
+    /** In place of a build's id: no build is as this one. */
+    private static final String BUILD = "planted";
 
     private static final OperatingSystemMXBean PROCESS =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -48,31 +55,57 @@ final class Seeds {
         this.out = out;
     }
 
+    /** What a job is for. */
+    enum Kind {
+        /** A swarm's seeds, until the bug is found; a {@link SeedLine} each. */
+        SEARCH,
+        /** The same with the file as it is written. */
+        WRITTEN,
+        /** The one seed's run in a swarm is shrunk; the result stands in {@link Job#small}. */
+        SHRINK
+    }
+
     /**
      * What to run.
      *
      * @param bug that is planted, for whoever reads the output; empty when none is
-     * @param classes folder of changed classes to put in before, and to take out again; empty when
-     *     there are none, or when they are on the class path
+     * @param folder the bug's, with its changed classes, which are put in before and taken out
+     *     again unless they are on the class path; empty when nothing is planted
      * @param scenario path of the file, or {@link #STORM}
      * @param budgetNanos processor time for all seeds
      */
-    record Job(String bug, String classes, String scenario, String seeds, long budgetNanos) {
+    record Job(
+            Kind kind, String bug, String folder, String scenario, String seeds, long budgetNanos) {
         private static final String SEPARATOR = "\t";
 
         String line() {
             return String.join(
-                    SEPARATOR, bug, classes, scenario, seeds, String.valueOf(budgetNanos));
+                    SEPARATOR,
+                    kind.name(),
+                    bug,
+                    folder,
+                    scenario,
+                    seeds,
+                    String.valueOf(budgetNanos));
         }
 
-        /** The same for a process that has the changed classes on its class path. */
-        Job onClassPath() {
-            return new Job(bug, "", scenario, seeds, budgetNanos);
+        Path classes() {
+            return Path.of(folder, "classes");
+        }
+
+        Path small() {
+            return Path.of(folder, "shrunk.yaml");
         }
 
         static Job parse(String line) {
             String[] cells = line.split(SEPARATOR, -1);
-            return new Job(cells[0], cells[1], cells[2], cells[3], Long.parseLong(cells[4]));
+            return new Job(
+                    Kind.valueOf(cells[0]),
+                    cells[1],
+                    cells[2],
+                    cells[3],
+                    cells[4],
+                    Long.parseLong(cells[5]));
         }
     }
 
@@ -90,18 +123,31 @@ final class Seeds {
     }
 
     private void run(Job job) throws IOException, InvalidScenario {
-        Path classes = Path.of(job.classes());
-        if (!job.classes().isEmpty() && !Redefinition.plant(classes)) {
+        boolean isPlantedNow = !job.bug().isEmpty() && Redefinition.isPossible();
+        if (isPlantedNow && !Redefinition.plant(job.classes())) {
             out.println(UNFIT);
         } else {
             out.println(job.bug().isEmpty() ? "nothing is planted" : "planted: " + job.bug());
-            search(job);
-            if (!job.classes().isEmpty()) {
-                Redefinition.restore(classes);
+            if (job.kind() == Kind.SHRINK) {
+                shrink(job);
+            } else {
+                search(job);
+            }
+            if (isPlantedNow) {
+                Redefinition.restore(job.classes());
             }
         }
         out.println(END);
         out.flush();
+    }
+
+    private void shrink(Job job) throws IOException, InvalidScenario {
+        Overrides seed = Overrides.NONE.withSeed(Long.parseLong(job.seeds()));
+        ScenarioFile file = ScenarioFile.load(Path.of(job.scenario()), seed).swarming();
+        SeedShrinker shrinker =
+                new SeedShrinker(new Judge(engine, file.file(), BUILD), PROCESS::getProcessCpuTime);
+        out.println(
+                SHRUNK + shrinker.shrink(file, job.budgetNanos(), job.small()).text());
     }
 
     /** Until a seed is broken in which the bug did something; all seeds when nothing is planted. */
@@ -113,12 +159,12 @@ final class Seeds {
         for (long seed : SeedList.parse(job.seeds()).seeds()) {
             // What the first third does not meet, the rest will hardly.
             long limitNanos = isMet ? job.budgetNanos() : job.budgetNanos() / 3;
-            Optional<String> failure = look.at(seed);
-            if (failure.isEmpty()) {
+            Optional<List<String>> failures = look.at(seed);
+            if (failures.isEmpty()) {
                 return;
             }
             long nanos = PROCESS.getProcessCpuTime() - beganAt;
-            SeedLine line = new SeedLine(seed, Planted.take(), nanos, failure.get());
+            SeedLine line = new SeedLine(seed, Planted.take(), nanos, failures.get());
             out.println(line.text());
             out.flush();
             isMet |= line.marks() > 0 || job.bug().isEmpty();
@@ -131,34 +177,38 @@ final class Seeds {
 
     /** What a seed is run with. */
     private interface Look {
-        /** What the seed broke, empty text for nothing; empty when the budget ended before it. */
-        Optional<String> at(long seed) throws InvalidScenario;
+        /** What the seed broke, the worst first; empty when the budget ended before it. */
+        Optional<List<String>> at(long seed) throws InvalidScenario;
     }
 
     private Look scenario(Job job, long beganAt) throws IOException, InvalidScenario {
-        ScenarioFile file =
-                ScenarioFile.load(Path.of(job.scenario()), Overrides.NONE).swarming();
+        ScenarioFile written = ScenarioFile.load(Path.of(job.scenario()), Overrides.NONE);
+        ScenarioFile file = job.kind() == Kind.SEARCH ? written.swarming() : written;
         return seed -> SeedRun.measure(
                         engine,
-                        new RunHeader(file.scenarios(seed), file.file(), "planted", List.of()),
+                        new RunHeader(file.scenarios(seed), file.file(), BUILD, List.of()),
                         () -> PROCESS.getProcessCpuTime() - beganAt > job.budgetNanos(),
                         RunObserver.NONE)
-                .map(run ->
-                        run.failures().stream().findFirst().map(Seeds::words).orElse(""));
+                .map(run -> run.failures().stream().map(Seeds::words).toList());
     }
 
-    private static Optional<String> storm(long seed) {
+    private static Optional<List<String>> storm(long seed) {
         try {
             Storm.blow(seed);
-            return Optional.of("");
+            return Optional.of(List.of());
         } catch (RaftInvariantViolation violation) {
-            return Optional.of(words(FailureClass.ofInvariant(violation.getMessage())));
+            return Optional.of(List.of(words(FailureClass.ofInvariant(violation.getMessage()))));
         } catch (RuntimeException failure) {
-            return Optional.of(words(FailureClass.ofException(failure)));
+            return Optional.of(List.of(words(FailureClass.ofException(failure))));
         }
     }
 
     private static String words(FailureClass failure) {
-        return failure.kind().name().toLowerCase(Locale.ROOT) + " " + failure;
+        return word(failure.kind()) + " " + failure;
+    }
+
+    /** With which the words of such a failure begin. */
+    static String word(FailureClass.Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
     }
 }

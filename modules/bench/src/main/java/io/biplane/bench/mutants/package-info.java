@@ -7,13 +7,14 @@
  * by its name, so that the list does not mind where its package stands.
  *
  * <p>Invariants: a bug is found only by a seed in which its mark ({@code Planted}) was reached, and
- * which holds without it. What was found stays when the command is ended.
+ * which holds without it, as does the file that its run is shrunk to. What was found stays when the
+ * command is ended.
  *
  * <p>The module's tests use the same machinery for one bug a delivered scenario
  * (docs/scenario-mutations.md).
  *
  * <p>Thread and time: a thread a bug; budgets are processor time of its process.
  *
- * <p>Decisions: docs/decisions/0284.
+ * <p>Decisions: docs/decisions/0284, docs/decisions/0314.
  */
 package io.biplane.bench.mutants;

@@ -46,7 +46,13 @@ class MutantsCommandTest {
         Files.writeString(
                 folder.resolve("findings.tsv"),
                 Finding.HEAD + "\nraft-vote-before-write\tdense\t60\t60\t9\t9\t0\t\n");
-        int code = run("txn-gets-are-not-checked", "--seeds", "1..3", "--out", folder.toString());
+        int code = run(
+                "txn-gets-are-not-checked",
+                "--seeds",
+                "1..3",
+                "--no-shrink",
+                "--out",
+                folder.toString());
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("1 of 1 found");
         assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(Files.readString(folder.resolve("findings.tsv")))
@@ -54,6 +60,33 @@ class MutantsCommandTest {
                         "raft-vote-before-write\tdense\t60", "txn-gets-are-not-checked\tdense\t60");
         assertThat(Files.readString(folder.resolve("table.md")))
                 .contains("| `txn-gets-are-not-checked` | ");
+    }
+
+    /** One write that waits for the slow disk is all it takes. */
+    @Test
+    void the_run_that_found_a_bug_is_shrunk_and_told(@TempDir Path folder) throws Exception {
+        assertThat(run("raft-quorum-of-all", "--out", folder.toString())).isZero();
+        assertThat(folder.resolve("table.md"))
+                .content()
+                .contains("[120 → 1 operations, 1 → 1 steps](stories.md#raft-quorum-of-all)")
+                .contains("1 of the results fail alike in 20 of 20 replays")
+                .contains("| p99 | 1 | `raft-quorum-of-all` |", "| errors | 0 | **none** |");
+        assertThat(folder.resolve("stories.md")).content().contains("slow: slow_disk n3");
+    }
+
+    /** A seed that breaks anyway proves nothing of a bug, and is a fault of its own. */
+    @Test
+    void when_aSeedBreaksWithoutTheBug_then_thatIsToldAndNothingIsFound(@TempDir Path folder)
+            throws Exception {
+        Path tight = Files.writeString(
+                folder.resolve("tight.yaml"),
+                Files.readString(Path.of("src/main/resources/laggard.yaml"))
+                        .replace("80ms", "1ms"));
+        int code = run("raft-quorum-of-all", "--with=" + tight, "--seeds=1..2", "--out=" + folder);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("0 of 1 found")
+                .contains("broken without any planted bug: " + tight + " --seed 2 --swarm: ");
+        assertThat(code).isEqualTo(1);
     }
 
     @Test
@@ -64,6 +97,7 @@ class MutantsCommandTest {
         assertThat(run("--seeds", "10..1")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("runs backwards; write 1..10");
         assertThat(run("--jobs", "0")).isEqualTo(2);
+        assertThat(run("--shrink-budget", "60")).isEqualTo(2);
         assertThat(run("--budget", "0s")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("--budget has to be more than 0");
     }

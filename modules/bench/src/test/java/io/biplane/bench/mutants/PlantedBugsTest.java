@@ -87,6 +87,19 @@ class PlantedBugsTest {
                         .isEqualTo(findings.isFound(bug));
             }
         }
-        Golden.check(folder.resolve(Findings.TABLE), findings.table(bugs()));
+        FindingPages pages = new FindingPages(findings, bugs());
+        Golden.check(folder.resolve(FindingPages.TABLE), pages.table());
+        Golden.check(folder.resolve(FindingPages.STORIES), pages.stories());
+    }
+
+    /** A property that was never seen to fire may be blind; a new one comes with its bug. */
+    @Test
+    void each_property_has_a_bug_that_makes_it_fire() throws Exception {
+        FindingPages pages =
+                new FindingPages(Findings.in(ScenarioMutant.ROOT.resolve("docs/mutants")), bugs());
+        assertThat(Property.all())
+                .filteredOn(property -> pages.firing(property).isEmpty())
+                .extracting(Property::name)
+                .isEmpty();
     }
 }

@@ -10,6 +10,8 @@ import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.RaftObserver;
 import io.biplane.raft.port.RecoveredState;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
@@ -43,6 +45,11 @@ public final class GroupInvariants {
             new DurableStaysDurable(),
             new PromisesAreDurable()
         };
+    }
+
+    /** The properties that are checked, as a violation names them: {@code ElectionSafety}. */
+    public List<String> names() {
+        return Arrays.stream(checks).map(SafetyCheck::name).toList();
     }
 
     /** What {@code replica}'s core is to report to; one for all its lives. */

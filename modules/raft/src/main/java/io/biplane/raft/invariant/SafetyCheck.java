@@ -33,8 +33,12 @@ abstract class SafetyCheck {
 
     void applying(GroupModel group, ReplicaModel replica, EntrySlice entries) {}
 
+    final String name() {
+        return getClass().getSimpleName();
+    }
+
     /** Throws, naming this property. */
     final RaftInvariantViolation broken(String what) {
-        return new RaftInvariantViolation(getClass().getSimpleName() + ": " + what);
+        return new RaftInvariantViolation(name() + ": " + what);
     }
 }

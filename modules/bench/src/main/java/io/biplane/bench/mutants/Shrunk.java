@@ -1,0 +1,74 @@
+package io.biplane.bench.mutants;
+
+import io.biplane.testbed.runner.shrink.Size;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What shrinking made of the run that found a planted bug.
+ *
+ * @param seconds processor time it took
+ * @param replays of {@link #REPLAYS} runs of the small file, those that failed alike and took the
+ *     same course
+ * @param story what happens in the small file, as {@code biplane shrink} tells it
+ */
+record Shrunk(Amount before, Amount after, int seconds, int replays, List<String> story) {
+    static final int REPLAYS = 20;
+
+    /** Of the cells of {@link #text}. */
+    static final String HEAD = "operations\tsteps\tnanos\tdecisions\toperations left\tsteps left"
+            + "\tnanos left\tdecisions left\ts\treplays\tstory";
+
+    private static final int AMOUNT_CELLS = 4;
+    private static final int FIGURE_CELLS = 2 * AMOUNT_CELLS + 2;
+
+    /**
+     * How much there is in a run.
+     *
+     * @param decisions draws of all streams from the run's zero on
+     */
+    record Amount(Size size, long decisions) {
+        private String text() {
+            return size.operations() + "\t" + size.steps() + "\t" + size.nanos() + "\t" + decisions;
+        }
+
+        private static Amount of(List<String> cells) {
+            return new Amount(
+                    new Size(
+                            Long.parseLong(cells.get(0)),
+                            Integer.parseInt(cells.get(1)),
+                            Long.parseLong(cells.get(2))),
+                    Long.parseLong(cells.get(3)));
+        }
+    }
+
+    Shrunk {
+        story = story.stream().map(line -> line.replaceAll("[\\t\\r\\n]", " ")).toList();
+    }
+
+    /** One line; each of the story's is a cell at its end. */
+    String text() {
+        List<String> cells =
+                new ArrayList<>(List.of(before.text(), after.text(), seconds + "\t" + replays));
+        cells.addAll(story);
+        return String.join("\t", cells);
+    }
+
+    /** Reads {@link #text}. */
+    static Shrunk parse(String line) {
+        List<String> cells = List.of(line.split("\t"));
+        return new Shrunk(
+                Amount.of(cells),
+                Amount.of(cells.subList(AMOUNT_CELLS, cells.size())),
+                Integer.parseInt(cells.get(FIGURE_CELLS - 2)),
+                Integer.parseInt(cells.get(FIGURE_CELLS - 1)),
+                cells.subList(FIGURE_CELLS, cells.size()));
+    }
+
+    /** For people: {@code 799 → 1 operations, 9 → 1 steps}. */
+    String words() {
+        return before.size().operations() + " → " + after.size().operations() + " operations, "
+                + before.size().steps() + " → " + after.size().steps() + " steps";
+    }
+}
