@@ -186,7 +186,7 @@ public final class SimClusters {
     /**
      * Hands the leases of pinned ranges to the nodes that were named for them, and runs the
      * simulation until they are there; false when that took longer than the limit in virtual time.
-     * Such a node campaigns first, and yet loses the election when it is the last to start.
+     * Such a node campaigns at start-up, and yet another one may win the first election.
      */
     public boolean runUntilLeasesArePlaced(long limitNanos) {
         Simulation sim = all().get(0).simulation();
