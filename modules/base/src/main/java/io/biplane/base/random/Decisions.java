@@ -51,7 +51,10 @@ public final class Decisions {
         return List.copyOf(recorded);
     }
 
-    /** How many there were so far, of all streams. */
+    /**
+     * How many there were so far, of all streams. A draw among one value, as of a latency without
+     * spread, decides nothing and does not count.
+     */
     public long drawCount() {
         return drawCount;
     }
@@ -63,7 +66,9 @@ public final class Decisions {
     }
 
     private long count(long bound, long drawn) {
-        drawCount++;
+        if (bound != 1) {
+            drawCount++;
+        }
         return drawn;
     }
 

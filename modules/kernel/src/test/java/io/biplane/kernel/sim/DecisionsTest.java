@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.Decision;
 import io.biplane.base.random.Decisions;
+import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.network.PacketVerdict;
 
@@ -64,6 +65,16 @@ class DecisionsTest {
         assertThat(plain.drawCount())
                 .isEqualTo(some.drawCount())
                 .isEqualTo(all.recorded().size());
+    }
+
+    @Test
+    void a_draw_among_one_value_is_no_decision() {
+        Decisions decisions = Decisions.off();
+        SimRandom random = decisions.open(5, "network");
+        Latency.uniform(7, 7).draw(random);
+        assertThat(decisions.drawCount()).isZero();
+        Latency.uniform(7, 8).draw(random);
+        assertThat(decisions.drawCount()).isOne();
     }
 
     /** Taking one loss out of the list delivers exactly one message more; nothing else shifts. */
