@@ -167,7 +167,11 @@ class ShrinkTest {
                 .run("shrink", file().toString(), "--out", out.toString(), "--jobs", "1");
 
         assertThat(code).as(session.out() + session.err()).isEqualTo(130);
-        assertThat(Files.readString(out)).contains("scenario: one of many faults");
+        assertThat(Files.readString(out))
+                .contains("scenario: one of many faults")
+                .as("latencies are made even before anything is looked for one by one")
+                .contains("within_zone: 0.25ms")
+                .doesNotContain("±");
         assertThat(session.out()).contains("lost with 0 operations, ");
     }
 }

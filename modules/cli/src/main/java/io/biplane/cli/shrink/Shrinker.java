@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Makes a failing scenario smaller as long as it fails in the same way. First boldly, so that what
@@ -63,6 +64,7 @@ final class Shrinker {
         do {
             for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
                 before = text(best);
+                evenLatencies();
                 steps();
                 points();
                 details();
@@ -74,8 +76,28 @@ final class Shrinker {
             }
         } while (fewerStepsWithMoreLoad(cut));
         certainNodes();
-        firstOf(List.of(Cuts.withEvenLatencies(best)));
         return best;
+    }
+
+    /**
+     * Comes before the other cuts: drawn latencies are dealt in the order of use, so each operation
+     * that goes gives all later packets other ones, and may take the failure with it.
+     */
+    private void evenLatencies() {
+        if (!hasEvenLatencies()) {
+            Tree usual = best;
+            for (List<String> section : Cuts.LATENCIES) {
+                usual = Overlay.without(usual, section);
+            }
+            firstOf(Stream.of(usual, best)
+                    .distinct()
+                    .map(Cuts::withEvenLatencies)
+                    .toList());
+        }
+    }
+
+    private boolean hasEvenLatencies() {
+        return text(Cuts.withEvenLatencies(best)).equals(text(best));
     }
 
     /** The file with every so many-th operation of each load. */
@@ -149,7 +171,9 @@ final class Shrinker {
     /** Keys that a file may have and need not. */
     private void details() {
         Tree whole = best;
+        List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = Cuts.details(whole).stream()
+                .filter(path -> !needed.contains(path))
                 .filter(path -> judge.read(text(Overlay.without(whole, path))).isPresent())
                 .toList();
         leaveOut(removable, kept -> {

@@ -31,6 +31,10 @@ public final class Cuts {
     /** A node that a step leaves to chance. */
     public static final String ANY_NODE = "any_node";
 
+    /** Paths of the sections that {@link #withEvenLatencies} writes. */
+    public static final List<List<String>> LATENCIES =
+            List.of(List.of(ScenarioKeys.NETWORK.name()), List.of(ScenarioKeys.DISK.name()));
+
     private static final String AT = StepKeys.AT.name();
     private static final String AFTER = StepKeys.AFTER.name();
     private static final String FOR = StepKeys.FOR.name();
