@@ -23,7 +23,10 @@ class KilledSessionTest {
     @Test
     void when_theProcessIsKilledWhileItRecords_then_theSessionCanBeReplayed() throws Exception {
         Path file = folder.resolve("killed");
-        Process child = ChildJvm.of(ServeMain.class, List.of("-Xss4m"), List.of(file.toString()))
+        Process child = ChildJvm.of(
+                        ServeMain.class,
+                        List.of("-Xss4m", "-XX:TieredStopAtLevel=1"),
+                        List.of(file.toString()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         int answered = 0;

@@ -126,7 +126,8 @@ class RandomSessionsTest {
         assertThat(inputs).isGreaterThan(20 * count);
         assertThat(answered.get()).isGreaterThan(5 * count);
         assertThat(cutOff.get()).isPositive();
-        Process child = ChildJvm.of(ReplayMain.class, List.of("-Xss4m"), files)
+        Process child = ChildJvm.of(
+                        ReplayMain.class, List.of("-Xss4m", "-XX:TieredStopAtLevel=1"), files)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String printed = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
