@@ -45,6 +45,18 @@ public record Timestamp(long wallNanos, int logical) implements Comparable<Times
         return byWall != 0 ? byWall : Integer.compare(logical, other.logical);
     }
 
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Timestamp that
+                && wallNanos == that.wallNanos
+                && logical == that.logical;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(wallNanos) + logical;
+    }
+
     /** {@code seconds.nanos,logical}, as CockroachDB prints it. */
     @Override
     public String toString() {

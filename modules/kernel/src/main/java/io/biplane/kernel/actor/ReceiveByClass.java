@@ -87,10 +87,15 @@ public final class ReceiveByClass<T> extends Receive<T> {
 
         private Builder() {}
 
-        /** All messages of a class. */
+        /** A case hands its handler only what fits it. */
         @SuppressWarnings("unchecked")
+        private Function<Object, Behavior<T>> erased(Function<?, Behavior<T>> handler) {
+            return (Function<Object, Behavior<T>>) handler;
+        }
+
+        /** All messages of a class. */
         public <M extends T> Builder<T> onMessage(Class<M> type, Function<M, Behavior<T>> handler) {
-            messages.add(Case.of(type, null, message -> handler.apply((M) message)));
+            messages.add(Case.of(type, null, erased(handler)));
             return this;
         }
 
@@ -101,17 +106,15 @@ public final class ReceiveByClass<T> extends Receive<T> {
         }
 
         /** All messages that fit no case before. */
-        @SuppressWarnings("unchecked")
         public Builder<T> onAnyMessage(Function<T, Behavior<T>> handler) {
-            messages.add(Case.of(Object.class, null, message -> handler.apply((T) message)));
+            messages.add(Case.of(Object.class, null, erased(handler)));
             return this;
         }
 
         /** All signals of a class. */
-        @SuppressWarnings("unchecked")
         public <M extends Signal> Builder<T> onSignal(
                 Class<M> type, Function<M, Behavior<T>> handler) {
-            signals.add(Case.of(type, null, signal -> handler.apply((M) signal)));
+            signals.add(Case.of(type, null, erased(handler)));
             return this;
         }
 

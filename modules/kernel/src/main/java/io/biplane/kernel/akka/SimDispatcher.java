@@ -58,7 +58,23 @@ final class SimDispatcher extends Dispatcher {
         if (outbox == null) {
             deliver(receiver, envelope);
         } else {
-            outbox.add(() -> deliver(receiver, envelope));
+            outbox.add(new Delivery(receiver, envelope));
+        }
+    }
+
+    /** A class, as Java's first compiler makes each lambda that captures by a native call. */
+    private final class Delivery implements Runnable {
+        private final ActorCell receiver;
+        private final Envelope envelope;
+
+        Delivery(ActorCell receiver, Envelope envelope) {
+            this.receiver = receiver;
+            this.envelope = envelope;
+        }
+
+        @Override
+        public void run() {
+            deliver(receiver, envelope);
         }
     }
 

@@ -277,7 +277,7 @@ public final class Cpu {
     /** Lets a task's output go; its box is used again unless that failed half-way. */
     private void release(LoopProcess process, Outbox outbox) {
         if (!outbox.isEmpty()) {
-            loop.runTask(process, outbox::release);
+            loop.runTask(process, outbox);
         }
         if (outbox.isEmpty() && emptyBoxes.size() < EMPTY_BOXES_MAX) {
             emptyBoxes.addLast(outbox);

@@ -42,6 +42,9 @@ public final class MachineClock {
     /** What the clock shows, nanoseconds since 1970. */
     public long wallNanos() {
         long elapsed = loop.nowNanos() - anchorAtNanos;
+        if (driftPpm == 0) {
+            return anchorWallNanos + elapsed;
+        }
         return anchorWallNanos
                 + elapsed
                 + elapsed / MILLION * driftPpm

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * <p>An array rather than a list, and meant to be used again: there is one a task, some hundred
  * thousand a virtual minute.
  */
-public final class Outbox {
+public final class Outbox implements Runnable {
     private Runnable[] actions = new Runnable[4];
     private int size;
 
@@ -26,7 +26,8 @@ public final class Outbox {
     }
 
     /** Carries all out, in the order they were added, and empties the box. */
-    public void release() {
+    @Override
+    public void run() {
         for (int i = 0; i < size; i++) {
             actions[i].run();
             actions[i] = null;

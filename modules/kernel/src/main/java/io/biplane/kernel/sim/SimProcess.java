@@ -143,7 +143,14 @@ final class SimProcess extends Peer implements HostServices {
         if (outbox == null) {
             network.send(packet);
         } else {
-            outbox.add(() -> network.send(packet));
+            outbox.add(new Departure(network, packet));
+        }
+    }
+
+    private record Departure(Network network, Packet packet) implements Runnable {
+        @Override
+        public void run() {
+            network.send(packet);
         }
     }
 

@@ -109,9 +109,11 @@ final class PartialBatchSender {
     }
 
     private Optional<NodeId> knownLeaseholder(PartialBatch partial) {
-        return cache.find(partial.range().span().start())
-                .filter(entry -> entry.descriptor().id().equals(partial.range().id()))
-                .flatMap(RangeCache.Entry::leaseholder);
+        Optional<RangeCache.Entry> known = cache.find(partial.range().span().start());
+        return known.isPresent()
+                        && known.get().descriptor().id().equals(partial.range().id())
+                ? known.get().leaseholder()
+                : Optional.empty();
     }
 
     private void askNext(PartialBatch partial, long nowNanos) {
@@ -151,7 +153,9 @@ final class PartialBatchSender {
     }
 
     private boolean needsProxy(PartialBatch partial) {
-        return knownLeaseholder(partial).filter(peers::isCutOff).isPresent()
+        Optional<NodeId> leaseholder = knownLeaseholder(partial);
+        return leaseholder.isPresent()
+                && peers.isCutOff(leaseholder.get())
                 && nodes.descriptor(nodes.self())
                         .filter(own -> own.binary().isAtLeast(PROXIES))
                         .isPresent();

@@ -49,8 +49,7 @@ public final class PayloadCodec {
                     .i64(command.id().number())
                     .i64(command.leaseSequence())
                     .i64(command.leaseIndex());
-            WriteBatch batch = command.batch();
-            out.sized(batch.encodedBytes(), content -> WriteBatchCodec.write(content, batch));
+            command.batch().writeSized(out);
             command.trigger().write(out);
         } else if (payload instanceof MembershipChange change) {
             out.u8(MEMBERSHIP)

@@ -252,12 +252,17 @@ final class RaftDriver {
             }
             // A member whose node is not known yet is one that joined behind our back: it will
             // speak to us.
-            peers.nodeOf(message.to()).ifPresent(node -> send(new Outgoing.Raft(node, message)));
+            Optional<NodeId> node = peers.nodeOf(message.to());
+            if (node.isPresent()) {
+                send(new Outgoing.Raft(node.get(), message));
+            }
         }
         if (!ready.messages().isEmpty()) {
             context.services().charge(context.costs().appendNanos());
         }
-        ready.roleChange().ifPresent(this::onRoleChange);
+        if (ready.roleChange().isPresent()) {
+            onRoleChange(ready.roleChange().get());
+        }
         if (!ready.toApply().isEmpty()) {
             apply(ready.toApply(), nowNanos);
         }

@@ -125,7 +125,9 @@ final class RaftTransport {
             hosted.get().ref().tell(new Replica.Replaced(addressed));
             return;
         }
-        hosted.ifPresent(known -> known.ref().tell(new Replica.Step(from, messages)));
+        if (hosted.isPresent()) {
+            hosted.get().ref().tell(new Replica.Step(from, messages));
+        }
     }
 
     /** Only a leader calls a replica into being; votes of strangers are not asked for. */

@@ -31,7 +31,12 @@ public final class LiveSettings {
     /** The value that counts now. */
     @SuppressWarnings("unchecked") // put there by the same setting
     public <T> T value(Setting<T> setting) {
-        return (T) read.computeIfAbsent(setting, unread -> unread.in(current));
+        Object value = read.get(setting);
+        if (value == null) {
+            value = setting.in(current);
+            read.put(setting, value);
+        }
+        return (T) value;
     }
 
     /** Replaces the settings, and tells those whose setting has another value now. */

@@ -33,7 +33,11 @@ final class WriteBuffer {
     }
 
     long keyBytes() {
-        return writes.keySet().stream().mapToLong(Key::length).sum();
+        long bytes = 0;
+        for (Key key : writes.keySet()) {
+            bytes += key.length();
+        }
+        return bytes;
     }
 
     /** Whether a read of the key is answered from here. */

@@ -19,11 +19,16 @@ public final class WriteBatch {
     /** Changes nothing. */
     public static final WriteBatch EMPTY = builder().build();
 
+    /** Batches up to this length keep their encoding. Our choice: those of a few rows. */
+    private static final int KEPT_BYTES_MAX = 1_024;
+
     private final List<WriteOperation> operations;
     private final int sizeBytes;
     private final long growthBytes;
     /** Length of the encoding; 0 until somebody asks. */
     private int encodedBytes;
+    /** The encoding of a small batch; null until somebody asks. */
+    private volatile byte[] encoding;
 
     private WriteBatch(List<WriteOperation> operations) {
         this.operations = List.copyOf(operations);
@@ -74,6 +79,23 @@ public final class WriteBatch {
             encodedBytes = counting.length();
         }
         return encodedBytes;
+    }
+
+    /**
+     * Writes what {@link WriteBatchCodec} does, with its length in four bytes before it. A batch in
+     * a Raft log is written by each replica, and again with each snapshot of its journal.
+     */
+    public void writeSized(ByteWriter out) {
+        byte[] known = encoding;
+        if (known == null && encodedBytes() <= KEPT_BYTES_MAX) {
+            known = WriteBatchCodec.encode(this);
+            encoding = known;
+        }
+        if (known == null) {
+            out.sized(encodedBytes(), content -> WriteBatchCodec.write(content, this));
+        } else {
+            out.bytes(known);
+        }
     }
 
     /** The part of the size that a full disk must refuse; 0 when the batch only removes. */

@@ -36,8 +36,11 @@ public final class MessageRecorder implements TraceListener {
     private static final long LENGTH_NANOS_MAX = 8_000_000_000L;
 
     private static final int MARKS_MAX = 1_000;
-    /** How messages and changes of state name a range. */
-    private static final Pattern RANGE = Pattern.compile("\\brange=(r[0-9]+)\\b");
+    /**
+     * How messages and changes of state name a range. It begins with letters, not with a boundary,
+     * so that the search can skip.
+     */
+    private static final Pattern RANGE = Pattern.compile("range=(?<=\\brange=)(r[0-9]+)\\b");
 
     private final Trace trace;
     private final List<String> hosts;

@@ -19,7 +19,11 @@ public sealed interface Step {
     record Statement(String sql, List<Object> params, Function<List<List<Object>>, Step> then)
             implements Step {
         public Statement {
-            params = params.stream().map(Statement::wide).toList();
+            Object[] wide = params.toArray();
+            for (int i = 0; i < wide.length; i++) {
+                wide[i] = wide(wide[i]);
+            }
+            params = List.of(wide);
         }
 
         private static Object wide(Object param) {
