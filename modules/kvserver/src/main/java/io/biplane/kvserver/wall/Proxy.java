@@ -26,9 +26,11 @@ import java.util.TreeMap;
 /**
  * Brings batches to a leaseholder that their sender cannot reach and this node can. The replica
  * here is asked first, since it may have got the lease; who it names instead gets the batch, once.
- * Child of the kv-server, made when the first such batch comes.
+ * Without a connection to that node the sender gets the replica's refusal at once, and tries
+ * another. Child of the kv-server, made when the first such batch comes.
  *
- * <p>Source: CockroachDB 24.1, {@code ProxyRangeInfo} in {@code kvpb/api.proto}.
+ * <p>Source: CockroachDB 24.1, {@code ProxyRangeInfo} in {@code kvpb/api.proto}, and
+ * {@code ProxyFailedWithSendError} in {@code kvcoord/dist_sender.go}.
  */
 final class Proxy extends AbstractBehavior<Proxy.Command> {
     /** What it understands. */
@@ -98,7 +100,7 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
         Optional<NodeId> holder = answer.reply() instanceof BatchReply.NotLeaseHolder refusal
                 ? refusal.holder().filter(node -> !node.equals(nodes.self()))
                 : Optional.empty();
-        if (holder.isPresent() && asked.to().equals(nodes.self())) {
+        if (holder.filter(this::isConnected).isPresent() && asked.to().equals(nodes.self())) {
             Forwarded request = asked.request();
             services.emit(
                     new KvChange.RequestProxied(request.range(), request.from(), holder.get()));
@@ -106,6 +108,10 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
         }
         answer(asked.request(), answer);
         return this;
+    }
+
+    private boolean isConnected(NodeId node) {
+        return nodes.address(node).filter(services.transport()::isConnected).isPresent();
     }
 
     private static void answer(Forwarded request, BatchAnswer answer) {
