@@ -33,8 +33,8 @@ expect:
   sometimes: [heartbeat_failed]
   before: { kv.errors: 0 }
   # Records are renewed every 3 s, live 6 s, and are not served under in their last 0.5 s: service goes on for 2.5 s to
-  # 5.5 s of the 15 s, and a quorum that is back needs up to 2 s.
+  # 5.5 s of the 15 s. A quorum that is back needs up to 4 s for an election, and a holder whose epoch was raised some more.
   during outage with version=24.1: { kv.unavailable: at least 9s }
-  overall with version=24.1: { kv.unavailable: < 14.5s }
+  overall with version=24.1: { kv.unavailable: < 17s }
   during outage with version=25.2: { kv.errors: < 10, kv.throughput: at least 95/s, kv.unavailable: < 1s }
   within 15s of outage: { kv.errors: 0, kv.p99: < 2x before }

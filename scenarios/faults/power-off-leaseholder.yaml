@@ -29,7 +29,7 @@ timeline:
     power_off: { node: all_nodes }
     for: 5s
 
-horizon: 50s
+horizon: 62s
 
 lockstep: true
 
@@ -39,4 +39,5 @@ expect:
   before: { kv.refused: 0 }
   during outage: { kv.unavailable: < 11s }
   after outage: { kv.unavailable: < 20s }
-  within 10s of blackout: { kv.errors: 0, kv.p99: < 2x before }
+  # Once the nodes are up, the leases of their last lives have to go, 5 s; then clients catch up with 8 s of operations, in 7 s.
+  within 15s of blackout: { kv.errors: 0, kv.p99: < 2x before }
