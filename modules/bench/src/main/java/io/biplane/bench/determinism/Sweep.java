@@ -107,8 +107,7 @@ public final class Sweep implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         List<Job> jobs = jobs(files);
-        Path folder = out.orElseGet(
-                () -> FOLDER.resolve(BuildId.of(System.getProperty("java.class.path", ""))));
+        Path folder = out.orElseGet(() -> FOLDER.resolve(BuildId.running()));
         Files.createDirectories(folder);
         List<SweepLog> logs = new ArrayList<>();
         List<Process> children = new ArrayList<>();

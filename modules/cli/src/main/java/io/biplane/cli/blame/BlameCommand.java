@@ -110,7 +110,7 @@ public final class BlameCommand implements Callable<Integer> {
                     ? Failing.inFolder(target)
                     : Failing.ofFile(scenarioFlags.load(target, environment));
             Path picture = picture(failing);
-            String buildId = BuildId.of(System.getProperty("java.class.path", ""));
+            String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
             Blaming.Found found = new Blaming(environment, judge).run(failing, variant, means);
             Files.writeString(picture, draw(found.blame()), StandardCharsets.UTF_8);

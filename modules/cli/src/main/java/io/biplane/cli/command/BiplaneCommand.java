@@ -182,7 +182,7 @@ public final class BiplaneCommand implements Runnable {
     }
 
     static String versionText() {
-        return "biplane " + BuildId.of(System.getProperty("java.class.path", ""));
+        return "biplane " + BuildId.running();
     }
 
     @Override

@@ -117,11 +117,7 @@ final class ReplayCommand implements Callable<Integer> {
                 () -> stepping.hasQuit() || environment.interruption().isRequested());
         try (Interruption.Polling polling = environment.interruption().poll()) {
             DemoCommand.engine(environment)
-                    .replay(
-                            target,
-                            BuildId.of(System.getProperty("java.class.path", "")),
-                            new ReplayView(inspection, speed),
-                            terminal);
+                    .replay(target, BuildId.running(), new ReplayView(inspection, speed), terminal);
         } catch (LiveEngine.CannotServe reason) {
             throw CommandFailure.usage(reason.getMessage());
         }
@@ -184,7 +180,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** What may be the reason for a divergence; empty when the same build recorded the run. */
     private static String otherBuild(ReplayLine recorded) {
-        String build = BuildId.of(System.getProperty("java.class.path", ""));
+        String build = BuildId.running();
         return build.equals(recorded.buildId())
                 ? ""
                 : "\nbiplane: the builds differ, which may be why: this is " + build

@@ -92,7 +92,7 @@ final class ScenarioRunner {
 
     /** What is known of a run before it begins. */
     static RunHeader header(ScenarioFile file, List<String> again) throws InvalidScenario {
-        String buildId = BuildId.of(System.getProperty("java.class.path", ""));
+        String buildId = BuildId.running();
         return new RunHeader(file.scenarios(file.seed()), file.file(), buildId, again);
     }
 

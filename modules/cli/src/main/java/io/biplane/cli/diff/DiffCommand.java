@@ -79,7 +79,7 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     private ExitCode run() throws InvalidScenario {
-        String buildId = BuildId.of(System.getProperty("java.class.path", ""));
+        String buildId = BuildId.running();
         List<String> flags = scenarioFlags.again();
         if (second.isEmpty() && (flags.isEmpty() || Files.isDirectory(first))) {
             throw CommandFailure.usage("one run alone differs from nothing; name another, or of a"

@@ -69,7 +69,7 @@ public final class PicturedRun {
         Path scenario = folder.resolve(SCENARIO);
         if (ReplayLine.read(folder).isEmpty() && Files.isRegularFile(scenario)) {
             ScenarioFile file = ScenarioFile.load(scenario, Overrides.NONE);
-            String build = BuildId.of(System.getProperty("java.class.path", ""));
+            String build = BuildId.running();
             return new PicturedRun(
                     environment,
                     folder,

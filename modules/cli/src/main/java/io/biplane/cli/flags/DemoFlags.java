@@ -137,7 +137,7 @@ public final class DemoFlags {
                     "--nodes " + count + " with " + localities.size() + " localities");
         }
         return new DemoRequest(
-                BuildId.of(System.getProperty("java.class.path", "")),
+                BuildId.running(),
                 typed,
                 new Cluster(scenario, count, layout(), localities, isGlobal, hasLoad, chosen),
                 new Access(host, sqlPort, httpPort, password(environment), files(environment)),

@@ -47,6 +47,16 @@ public final class BuildId {
         return properties.getProperty("version", "unknown");
     }
 
+    /** As {@link #of(String)}, of this process. Its jars are read once, when it is first asked. */
+    public static String running() {
+        return Running.JARS + ofUsers(UserClassPath.entries());
+    }
+
+    /** A process goes on with the code that it has, whatever is built meanwhile. */
+    private static final class Running {
+        static final String JARS = of(System.getProperty("java.class.path", ""), List.of());
+    }
+
     /**
      * Version and hash: {@code 0.1.0-SNAPSHOT+3fa9c1d2}; {@code +dev} when it does not run from
      * jars. Classes of the user's that scenario files may name add a hash of their own:
@@ -63,7 +73,11 @@ public final class BuildId {
         List<Path> jars = jars(classPath);
         return version() + "+"
                 + (jars.isEmpty() ? "dev" : remembered(jars).orElseGet(() -> hash(jars)))
-                + (users.isEmpty() ? "" : "." + hash(files(users)));
+                + ofUsers(users);
+    }
+
+    private static String ofUsers(List<Path> users) {
+        return users.isEmpty() ? "" : "." + hash(files(users));
     }
 
     /** All files of the folders and jars, in the order of the folders and of their paths. */

@@ -67,7 +67,7 @@ public final class SweepRunner {
      */
     public ExitCode run(ScenarioFile file) throws InvalidScenario {
         checkDraws(file);
-        String buildId = BuildId.of(System.getProperty("java.class.path", ""));
+        String buildId = BuildId.running();
         Sweeper.HeaderOf headers =
                 seed -> new RunHeader(file.scenarios(seed), file.file(), buildId, again);
         LiveConsole.Options shown = flags.console(environment, style);

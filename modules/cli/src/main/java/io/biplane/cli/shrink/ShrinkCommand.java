@@ -90,7 +90,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     ? Failing.inFolder(target)
                     : Failing.ofFile(scenarioFlags.load(target, environment));
             Result result = new Result(out.orElseGet(failing::defaultOut), target);
-            String buildId = BuildId.of(System.getProperty("java.class.path", ""));
+            String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
             return new Shrinking(environment, judge, result)
                     .run(failing, variant, new Shrinking.Means(budgetNanos, threads))

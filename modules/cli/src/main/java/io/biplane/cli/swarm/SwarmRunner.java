@@ -242,7 +242,7 @@ final class SwarmRunner {
     }
 
     private static String buildId() {
-        return BuildId.of(System.getProperty("java.class.path", ""));
+        return BuildId.running();
     }
 
     private Workers.Job job(ScenarioFile file, long seed, List<Long> drawsOf) {

@@ -72,7 +72,7 @@ public final class WorkerCommand implements Callable<Integer> {
         SwarmWorker.Settings settings = new SwarmWorker.Settings(
                 address("--join", join),
                 address("--bind", bind.matches(".*:[0-9]+") ? bind : bind + ":0"),
-                BuildId.of(System.getProperty("java.class.path", "")),
+                BuildId.running(),
                 slots,
                 out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")))
                         .resolve("worker"));
