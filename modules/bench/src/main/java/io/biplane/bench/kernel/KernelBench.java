@@ -5,12 +5,12 @@ import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
+import io.biplane.bench.figure.Median;
 import io.biplane.bench.figure.Stopwatch;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
 import java.time.Duration;
-import java.util.Arrays;
 
 /**
  * Measures the kernel: messages against the same actors on plain Akka pumped by one thread, packets
@@ -44,16 +44,16 @@ public final class KernelBench {
             digested[at] = local(true);
             packets[at] = remote();
         }
-        double base = median(pumpedOne);
+        double base = Median.of(pumpedOne);
         figures.add(
-                message("plain Akka, one pumped thread, throughput 100", median(pumpedHundred)));
-        figures.add(message("kernel, digest off", median(plain))
+                message("plain Akka, one pumped thread, throughput 100", Median.of(pumpedHundred)));
+        figures.add(message("kernel, digest off", Median.of(plain))
                 .beside(BASELINE, base / 1e6)
                 .ratioAtLeast(0.50));
-        figures.add(message("kernel, digest on", median(digested))
+        figures.add(message("kernel, digest on", Median.of(digested))
                 .beside(BASELINE, base / 1e6)
                 .ratioAtLeast(0.30));
-        figures.add(message("kernel, between two hosts, digest on", median(packets)));
+        figures.add(message("kernel, between two hosts, digest on", Median.of(packets)));
         figures.add(Figure.of(
                         "300 idle hosts, a 100 ms timer each",
                         idleHosts(300, 100, 300),
@@ -64,12 +64,6 @@ public final class KernelBench {
 
     private static Figure message(String what, double perSecond) {
         return Figure.of(what, perSecond / 1e6, "M messages/CPU s");
-    }
-
-    private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
     }
 
     private static double pumped(int throughput) {

@@ -53,7 +53,8 @@ final class Catalogue {
         switch (word) {
             case "area" -> area = rest;
             case "bug" -> bugs.add(new Lines(rest, area));
-            case "plants", "with", "for", "survives" -> last().words().put(word, rest);
+            case "plants", "with", "survives" -> last().words().put(word, rest);
+            case "for" -> last().words().put(word, Property.named(rest).name());
             case "in" ->
                 // A changed source knows nothing of this package.
                 last().changes()

@@ -1,5 +1,7 @@
 package io.biplane.bench.mutants;
 
+import io.biplane.bench.figure.Median;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +87,9 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
                         "\n%d runs were shrunk, in a median of %.0f s; %d of the results fail alike in"
                                 + " %d of %d replays.\n",
                         all.size(),
-                        median(all.stream().map(each -> (double) each.seconds()).toList()),
+                        Median.of(all.stream()
+                                .map(each -> (double) each.seconds())
+                                .toList()),
                         all.stream()
                                 .filter(each -> each.replays() == Shrunk.REPLAYS)
                                 .count(),
@@ -108,12 +112,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
                         "| %s | %d | %.1f %% |\n",
                         what,
                         shares.size(),
-                        median(shares));
-    }
-
-    private static double median(List<Double> values) {
-        List<Double> sorted = values.stream().sorted().toList();
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+                        Median.of(shares));
     }
 
     private String properties() {

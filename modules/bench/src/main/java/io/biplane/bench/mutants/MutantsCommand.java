@@ -38,7 +38,7 @@ import java.util.concurrent.Executors;
         footer = {
             "",
             "Exit codes: 0 every bug was found, or is known to survive; 1 some were not, or a seed breaks without any; 2 wrong "
-                    + "usage; 4 a change does not fit the sources."
+                    + "usage; 4 the list of bugs has a mistake, or a change does not fit the sources."
         })
 public final class MutantsCommand implements Callable<Integer> {
     private final Path root;
@@ -138,7 +138,13 @@ public final class MutantsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<PlantedBug> catalogue = Catalogue.read(root);
+        List<PlantedBug> catalogue;
+        try {
+            catalogue = Catalogue.read(root);
+        } catch (IllegalArgumentException wrong) {
+            err.println("mutants: " + wrong.getMessage());
+            return ExitCode.BAD_SCENARIO.number();
+        }
         List<PlantedBug> wanted = wanted(catalogue).stream()
                 .map(bug -> scenario.map(bug::with).orElse(bug))
                 .toList();

@@ -2,6 +2,7 @@ package io.biplane.bench.storage;
 
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
+import io.biplane.bench.figure.Median;
 import io.biplane.bench.figure.Stopwatch;
 import io.biplane.storage.chronicle.ChronicleEntries;
 import io.biplane.storage.chronicle.ChronicleSizing;
@@ -19,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +75,8 @@ public final class StorageBench {
         String[] kinds = {"put", "get", "scan a row"};
         results.forEach((name, columns) -> {
             for (int i = 0; i < kinds.length && columns != base; i++) {
-                figures.add(Figure.of(name + ", " + kinds[i], median(columns[i]), "CPU ns")
-                        .beside("a TreeMap of the same versions", median(base[i])));
+                figures.add(Figure.of(name + ", " + kinds[i], Median.of(columns[i]), "CPU ns")
+                        .beside("a TreeMap of the same versions", Median.of(base[i])));
             }
         });
     }
@@ -113,7 +113,7 @@ public final class StorageBench {
             }
             results.forEach((name, rates) -> figures.add(Figure.of(
                     name + ", " + size + " events a batch",
-                    median(rates) / 1e3,
+                    Median.of(rates) / 1e3,
                     "k batches/CPU s")));
         }
     }
@@ -144,12 +144,6 @@ public final class StorageBench {
                     first + i, "w", "", new SerializedPayload(1, "e", new byte[EVENT_BYTES])));
         }
         return new EventBatch(events);
-    }
-
-    private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
     }
 
     private static Path temporary() {

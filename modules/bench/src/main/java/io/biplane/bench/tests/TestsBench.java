@@ -5,6 +5,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.biplane.bench.cluster.Folders;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
+import io.biplane.bench.figure.Median;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -21,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -87,7 +87,7 @@ public final class TestsBench {
                 throw new IllegalStateException("the first test failed: " + printed);
             }
         }
-        return median(seconds);
+        return Median.of(seconds);
     }
 
     private static void pairs(Figures figures, Path folder) throws IOException, InvalidScenario {
@@ -103,8 +103,8 @@ public final class TestsBench {
                 ratios.add(isEngineFirst ? second / first : first / second);
             }
         }
-        double engine = median(alone);
-        figures.add(Figure.of("a seed as a test", engine * median(ratios), "CPU s")
+        double engine = Median.of(alone);
+        figures.add(Figure.of("a seed as a test", engine * Median.of(ratios), "CPU s")
                 .beside("the engine alone", engine)
                 .ratioAtMost(RATIO_MAX));
     }
@@ -137,11 +137,5 @@ public final class TestsBench {
 
     private static double perSeed(long before) {
         return (PROCESS.getProcessCpuTime() - before) / 1e9 / MeasuredTests.WholeFile.SEEDS;
-    }
-
-    private static double median(List<Double> values) {
-        List<Double> sorted = new ArrayList<>(values);
-        Collections.sort(sorted);
-        return sorted.get(sorted.size() / 2);
     }
 }

@@ -22,8 +22,12 @@ class MutantsCommandTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private int run(String... arguments) {
+        return runIn(ScenarioMutant.ROOT, arguments);
+    }
+
+    private int runIn(Path root, String... arguments) {
         return new MutantsCommand(
-                        ScenarioMutant.ROOT,
+                        root,
                         ChildJvm.classPath(),
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8))
@@ -87,6 +91,16 @@ class MutantsCommandTest {
                 .contains("0 of 1 found")
                 .contains("broken without any planted bug: " + tight + " --seed 2 --swarm: ");
         assertThat(code).isEqualTo(1);
+    }
+
+    @Test
+    void when_theListNamesNoProperty_then_itsLineIsTold(@TempDir Path root) throws Exception {
+        Path list = root.resolve(Catalogue.FILE);
+        Files.createDirectories(list.getParent());
+        Files.writeString(list, "area raft\n\nbug one\nfor p98\n");
+        assertThat(runIn(root, "--list")).isEqualTo(4);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("planted-bugs.txt:4: there is no property 'p98'");
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
@@ -82,13 +81,8 @@ final class Shrinking {
                         "%6.1fs  %4d tried  %s%n",
                         (environment.nanos().getAsLong() - startedAt) / 1e9,
                         trials.count(),
-                        size(TreeWriter.write(file))));
+                        Size.of(judge.read(TreeWriter.write(file)).orElseThrow())));
         environment.err().flush();
-    }
-
-    private Size size(String text) {
-        Scenario scenario = judge.read(text).orElseThrow();
-        return Size.of(scenario, scenario.horizonNanos());
     }
 
     private ExitCode tell(Smallest smallest, Trials trials) throws IOException {

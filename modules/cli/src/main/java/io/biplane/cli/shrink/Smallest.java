@@ -43,8 +43,7 @@ public record Smallest(Judge judge, Baseline baseline, String text) {
 
     /** How much is left. */
     public Size size() {
-        Scenario scenario = scenario();
-        return Size.of(scenario, scenario.horizonNanos());
+        return Size.of(scenario());
     }
 
     /** Makes its run, and tells it: what was done, what changed last, what broke. */

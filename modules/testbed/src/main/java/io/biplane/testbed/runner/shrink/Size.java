@@ -23,6 +23,11 @@ public record Size(long operations, int steps, long nanos) {
     /** One operation of an open load; client and number count from 1. */
     public record Operation(int client, long number) {}
 
+    /** Of a scenario that runs to its horizon. */
+    public static Size of(Scenario scenario) {
+        return of(scenario, scenario.horizonNanos());
+    }
+
     /** Of a scenario that ends at an instant. */
     public static Size of(Scenario scenario, long endNanos) {
         long operations = scenario.loads().stream()
