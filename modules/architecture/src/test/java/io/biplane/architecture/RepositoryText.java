@@ -20,10 +20,16 @@ final class RepositoryText {
     private static final List<String> ENDINGS = List.of(
             ".java", ".md", ".txt", ".yaml", ".conf", ".g4", ".xml", ".json", ".slt", ".test");
 
+    private static final TreeMap<String, String> ALL = readAll();
+
     private RepositoryText() {}
 
     /** Each file's text by its path from the root, in the order of paths; no build output. */
     static TreeMap<String, String> all() {
+        return new TreeMap<>(ALL);
+    }
+
+    private static TreeMap<String, String> readAll() {
         TreeMap<String, String> texts = new TreeMap<>();
         TOP.forEach(name -> texts.put(name, read(ROOT.resolve(name))));
         for (String folder : FOLDERS) {

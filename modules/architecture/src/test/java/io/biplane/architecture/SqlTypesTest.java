@@ -64,6 +64,7 @@ class SqlTypesTest {
             boolean isAllowed = file.endsWith(REGISTRY)
                     || file.substring(0, file.lastIndexOf('/')).equals(folder);
             if (!isAllowed
+                    && text.contains(name)
                     && Pattern.compile("\\b" + name + "\\b").matcher(text).find()) {
                 found.add(file + " names " + name);
             }

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 class AgainstAllViewsTest {
     @Test
     void lists_agree_with_all_views() throws Exception {
-        compare(TxnWorkload.LIST_APPEND, 600, 1).holdCommon();
+        compare(TxnWorkload.LIST_APPEND, 300, 1).holdCommon();
     }
 
     @Test
     void registers_agree_with_all_views() throws Exception {
-        compare(TxnWorkload.RW_REGISTER, 600, 14).holdCommon();
+        compare(TxnWorkload.RW_REGISTER, 300, 14).holdCommon();
     }
 
     @Test

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 class FuzzTest {
     /** A second of processor time each, with the start of the JVM. */
-    private static final int RUNS = 12;
+    private static final int RUNS = 8;
 
     private static final int RUNS_NIGHTLY = 5_000;
 

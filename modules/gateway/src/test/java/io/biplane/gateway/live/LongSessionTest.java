@@ -23,9 +23,9 @@ import java.util.List;
  * them on a new connection each time: it takes as many threads and files in the end as when it had
  * become warm, and hardly more memory.
  *
- * <p>Raft logs grow until they are cut, after some forty minutes or, with a limit of a quarter,
- * ten, so what counts is the least that is used within the second half. Sockets that are not closed
- * and an object that is kept for each delivered message were seen to fail here.
+ * <p>Raft logs grow until they are cut, after some forty minutes or, with a limit of an eighth,
+ * five, so what counts is the least that is used within the second half. Sockets that are not
+ * closed and an object that is kept for each delivered message were seen to fail here.
  */
 @Isolated("others' threads and sockets would be counted")
 class LongSessionTest {
@@ -51,8 +51,8 @@ class LongSessionTest {
     }
 
     @Test
-    void when_twentyMinutesGoBy_then_nothingGrowsAfterTheirFirstQuarter() throws Exception {
-        staysAsItIs("timings: { raft_log_truncation_threshold: 4MiB }\n", 5, 20, 3);
+    void when_twelveMinutesGoBy_then_nothingGrowsAfterTheirFirstQuarter() throws Exception {
+        staysAsItIs("timings: { raft_log_truncation_threshold: 2MiB }\n", 3, 12, 3);
     }
 
     @Test

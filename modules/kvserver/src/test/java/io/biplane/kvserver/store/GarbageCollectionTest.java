@@ -12,6 +12,7 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kvserver.fixture.KvCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -26,7 +27,17 @@ class GarbageCollectionTest {
 
     @Test
     void when_versionsAreOlderThanTheirTimeToLive_then_onlyTheNewestIsKept() {
-        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(3).ranges(1))) {
+        onlyTheNewestIsKept(1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void when_thereAreFollowers_then_onlyTheNewestIsKept() {
+        onlyTheNewestIsKept(3);
+    }
+
+    private static void onlyTheNewestIsKept(int nodes) {
+        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(nodes).ranges(1))) {
             Key key = KvCluster.key(0, 1);
             for (int i = 0; i < VERSIONS; i++) {
                 assertThat(cluster.put(1, key, "x".repeat(BYTES)))
@@ -44,7 +55,7 @@ class GarbageCollectionTest {
             // What else the node has written since does not come to half of it.
             assertThat(before - cluster.host(1).disk().usedBytes())
                     .isGreaterThan(VERSIONS * (long) BYTES / 2);
-            assertThat(cluster.get(2, key)).contains("newest");
+            assertThat(cluster.get(nodes, key)).contains("newest");
             assertThat(read(cluster, key, old))
                     .isInstanceOfSatisfying(
                             BatchReply.Unavailable.class,

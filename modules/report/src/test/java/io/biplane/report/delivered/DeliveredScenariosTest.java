@@ -28,15 +28,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Every delivered scenario holds what it promises, and gives the digests, events and histories that
- * another process recorded. A second process repeats every eighth byte for byte, reports too; with
+ * another process recorded. A second process repeats a tenth byte for byte, reports too; with
  * {@code -Dbiplane.repeat=all} all of them. Seeds: {@code 1} up to {@code -Dbiplane.seeds}, one by
- * default. Messages between hosts are read from their bytes in the second process, and in a tenth
- * of the files in the first; {@link WireCheckedScenariosTest} does so in all.
+ * default. Messages between hosts are read from their bytes in the second process;
+ * {@link WireCheckedScenariosTest} does so in all.
  */
 final class DeliveredScenariosTest {
     private static final Path SCENARIOS = Path.of("../../scenarios");
@@ -48,8 +47,7 @@ final class DeliveredScenariosTest {
     private static final List<String> FEW_RUNS =
             List.of("-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-    private static final int REPEATED_EVERY =
-            "all".equals(System.getProperty("biplane.repeat")) ? 1 : 8;
+    private static final boolean REPEATS_ALL = "all".equals(System.getProperty("biplane.repeat"));
 
     /** Runs share nothing, so two at a time are as good as one after another. */
     private static final ExecutorService THREADS = Executors.newFixedThreadPool(2);
@@ -66,9 +64,8 @@ final class DeliveredScenariosTest {
 
     @BeforeAll
     static void beginAllRuns() throws IOException {
-        List<Path> checked = wireChecked();
+        BiplaneEngine engine = new BiplaneEngine(false);
         for (Path file : files().toList()) {
-            BiplaneEngine engine = new BiplaneEngine(checked.contains(file));
             for (int seed = 1; seed <= SEEDS; seed++) {
                 Path own = folder.resolve("first").resolve(String.valueOf(RUNS.size()));
                 int ofSeed = seed;
@@ -82,7 +79,7 @@ final class DeliveredScenariosTest {
     }
 
     /** A tenth of the files, another one whenever a recorded digest changes. */
-    private static List<Path> wireChecked() throws IOException {
+    private static List<Path> drawnTenth() throws IOException {
         SimRandom random = new SimRandom(Files.readString(DIGESTS).hashCode(), "wire-checked");
         List<Path> files = new ArrayList<>(files().toList());
         List<Path> drawn = new ArrayList<>();
@@ -121,11 +118,7 @@ final class DeliveredScenariosTest {
     }
 
     private static List<Path> repeated() throws IOException {
-        List<Path> files = files().toList();
-        return IntStream.range(0, files.size())
-                .filter(i -> REPEATED_EVERY == 1 || i % REPEATED_EVERY == 1)
-                .mapToObj(files::get)
-                .toList();
+        return REPEATS_ALL ? files().toList() : drawnTenth();
     }
 
     @ParameterizedTest

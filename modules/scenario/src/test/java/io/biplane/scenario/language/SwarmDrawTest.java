@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -124,8 +125,19 @@ final class SwarmDrawTest {
     @ParameterizedTest
     @MethodSource("files")
     void the_expanded_copy_is_the_same_scenario_without_drawing(Path path) throws Exception {
+        copiesAreTheSame(path, 4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    @Tag("nightly")
+    void the_expanded_copy_is_the_same_with_many_seeds(Path path) throws Exception {
+        copiesAreTheSame(path, 40);
+    }
+
+    private static void copiesAreTheSame(Path path, int seeds) throws Exception {
         ScenarioFile original = ScenarioFile.load(path, Overrides.NONE).swarming();
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed = 1; seed <= seeds; seed++) {
             ScenarioFile copy =
                     ScenarioFile.parse(path.toString(), original.expanded(seed), Overrides.NONE);
 

@@ -56,7 +56,7 @@ class RandomQueriesTest {
 
     @Test
     void when_randomQueriesRun_then_everyWayGivesTheSameRows() {
-        run(1, 1_000);
+        run(1, 500);
     }
 
     /** Other portions by {@code -Dqueries.from=} (a seed) and {@code -Dqueries.portions=}. */

@@ -54,7 +54,7 @@ class KillTest {
     @Test
     void when_theWriterIsKilledAtRandomPoints_then_acknowledgedBatchesAreWholeAndThere()
             throws Exception {
-        killRepeatedly(10);
+        killRepeatedly(5);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testbed.runner.fingerprint.RunFingerprint;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,8 +13,10 @@ import java.nio.file.Path;
 
 /**
  * A run in which every message between hosts is read back from its bytes is the same run: nothing
- * is shared between hosts, and no codec loses anything.
+ * is shared between hosts, and no codec loses anything. Each build has golden runs, and a tenth of
+ * the delivered scenarios, read their bytes.
  */
+@Tag("nightly")
 class WireCheckTest {
     @TempDir
     private Path folder;
