@@ -148,14 +148,14 @@ class ShrinkTest {
                         "shrink the file: biplane shrink many.yaml --seed 3");
     }
 
-    /** The user has had enough after the fourth run: what was found until then is written. */
+    /** The user has had enough after the fifth run: what was found until then is written. */
     @Test
     void an_interruption_keeps_the_smallest_so_far() throws Exception {
         Session session = new Session();
         int[] runs = {0};
         ScenarioEngine failing = (request, observer) -> {
             runs[0]++;
-            if (runs[0] == 4) {
+            if (runs[0] == 5) {
                 session.interruption().signal();
             }
             throw new RunCrashed(
@@ -169,7 +169,7 @@ class ShrinkTest {
         assertThat(code).as(session.out() + session.err()).isEqualTo(130);
         assertThat(Files.readString(out))
                 .contains("scenario: one of many faults")
-                .as("latencies are made even before anything is looked for one by one")
+                .as("latencies are made even before operations are looked at one by one")
                 .contains("within_zone: 0.25ms")
                 .doesNotContain("±");
         assertThat(session.out()).contains("lost with 0 operations, ");

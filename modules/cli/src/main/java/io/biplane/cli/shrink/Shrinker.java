@@ -64,8 +64,8 @@ final class Shrinker {
         do {
             for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
                 before = text(best);
-                evenLatencies();
                 steps();
+                evenLatencies();
                 points();
                 details();
                 if (!baseline.isOfMany()) {
@@ -80,8 +80,8 @@ final class Shrinker {
     }
 
     /**
-     * Comes before the other cuts: drawn latencies are dealt in the order of use, so each operation
-     * that goes gives all later packets other ones, and may take the failure with it.
+     * Comes before operations are cut: drawn latencies are dealt in the order of use, so each
+     * operation that goes gives all later packets other ones, and may take the failure with it.
      */
     private void evenLatencies() {
         if (!hasEvenLatencies()) {
