@@ -12,8 +12,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Many runs, one after the other: long enough for both compilers (docs/decisions/0106). -->
-    <tests.compilers>${tests.compilers.both}</tests.compilers>
   </properties>
 
   <dependencies>
@@ -21,4 +19,13 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- More seeds than an ordinary build has are enough for both compilers (docs/decisions/0106). -->
+      <id>many-seeds</id>
+      <activation><property><name>biplane.seeds</name></property></activation>
+      <properties><tests.compilers>${tests.compilers.both}</tests.compilers></properties>
+    </profile>
+  </profiles>
 </project>
