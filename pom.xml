@@ -145,7 +145,7 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} -Xms1g -Xmx3g -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} -Xmx3g -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <groups>${surefire.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
