@@ -47,37 +47,30 @@ public final class BuildId {
         return properties.getProperty("version", "unknown");
     }
 
-    /** As {@link #of(String)}, of this process. Its jars are read once, when it is first asked. */
+    /**
+     * Version and hash of this process: {@code 0.1.0-SNAPSHOT+3fa9c1d2}; {@code +dev} when it does
+     * not run from jars. Classes of the user's that scenario files may name add a hash of their
+     * own: {@code 0.1.0-SNAPSHOT+3fa9c1d2.77e0b1c4}. The jars are read once, when it is first
+     * asked.
+     */
     public static String running() {
-        return Running.JARS + ofUsers(UserClassPath.entries());
+        return withUsers(Running.JARS, UserClassPath.entries());
     }
 
     /** A process goes on with the code that it has, whatever is built meanwhile. */
     private static final class Running {
-        static final String JARS = of(System.getProperty("java.class.path", ""), List.of());
+        static final String JARS = of(System.getProperty("java.class.path", ""));
     }
 
-    /**
-     * Version and hash: {@code 0.1.0-SNAPSHOT+3fa9c1d2}; {@code +dev} when it does not run from
-     * jars. Classes of the user's that scenario files may name add a hash of their own:
-     * {@code 0.1.0-SNAPSHOT+3fa9c1d2.77e0b1c4}.
-     *
-     * @param classPath of this process; jars that a jar's manifest adds to it count as if they
-     *     stood in it
-     */
-    public static String of(String classPath) {
-        return of(classPath, UserClassPath.entries());
-    }
-
-    static String of(String classPath, List<Path> users) {
+    /** Of Biplane's jars; those that a jar's manifest adds count as if they stood in the path. */
+    static String of(String classPath) {
         List<Path> jars = jars(classPath);
         return version() + "+"
-                + (jars.isEmpty() ? "dev" : remembered(jars).orElseGet(() -> hash(jars)))
-                + ofUsers(users);
+                + (jars.isEmpty() ? "dev" : remembered(jars).orElseGet(() -> hash(jars)));
     }
 
-    private static String ofUsers(List<Path> users) {
-        return users.isEmpty() ? "" : "." + hash(files(users));
+    static String withUsers(String ofJars, List<Path> users) {
+        return users.isEmpty() ? ofJars : ofJars + "." + hash(files(users));
     }
 
     /** All files of the folders and jars, in the order of the folders and of their paths. */

@@ -55,11 +55,11 @@ class BuildIdTest {
     void when_scenariosMayNameClassesOfTheUsers_then_theyAreAPartOfTheBuild() throws Exception {
         Path users = Files.createDirectories(folder.resolve("classes"));
         Path sales = Files.writeString(users.resolve("Sales.class"), "sells");
-        String without = BuildId.of(command.toString(), List.of());
-        String first = BuildId.of(command.toString(), List.of(users));
+        String without = BuildId.withUsers(BuildId.of(command.toString()), List.of());
+        String first = BuildId.withUsers(without, List.of(users));
         assertThat(first).startsWith(without + ".").hasSize(without.length() + 9);
         Files.writeString(sales, "sells twice");
-        assertThat(BuildId.of(command.toString(), List.of(users))).isNotEqualTo(first);
+        assertThat(BuildId.withUsers(without, List.of(users))).isNotEqualTo(first);
     }
 
     @Test
