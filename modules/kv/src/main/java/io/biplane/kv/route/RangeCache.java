@@ -44,11 +44,6 @@ public final class RangeCache {
      * @return whether it was news; false when what was known is as new or newer
      */
     public boolean learn(RangeDescriptor descriptor) {
-        // Each answer names its range, and nearly all of them one that is known.
-        Entry same = byEnd.get(descriptor.span().end());
-        if (same != null && same.descriptor() == descriptor) {
-            return false;
-        }
         List<Entry> overlapping = overlapping(descriptor.span());
         Optional<NodeId> leaseholder = Optional.empty();
         for (Entry entry : overlapping) {
