@@ -2,6 +2,7 @@ package io.biplane.kv.address;
 
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.NodeId;
+import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kv.identity.ProcessIds;
 
@@ -139,6 +140,11 @@ public final class AddressBook {
         return known != null && node.equals(byAddress.get(known.address()))
                 ? Optional.of(known.address())
                 : Optional.empty();
+    }
+
+    /** Whether there is a connection with a process at the node's address; false without one. */
+    public boolean isConnected(NodeId node, Transport transport) {
+        return address(node).filter(transport::isConnected).isPresent();
     }
 
     /** Who runs at an address, as far as known. */

@@ -136,10 +136,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     setup,
                     clock,
                     services.random("kv.client." + setup.name()),
-                    node -> setup.nodes()
-                            .address(node)
-                            .filter(services.transport()::isConnected)
-                            .isPresent());
+                    node -> setup.nodes().isConnected(node, services.transport()));
             return new KvClient(context, timers, setup, kvServer, core, services);
         }));
     }

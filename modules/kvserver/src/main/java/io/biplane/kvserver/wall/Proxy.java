@@ -100,7 +100,9 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
         Optional<NodeId> holder = answer.reply() instanceof BatchReply.NotLeaseHolder refusal
                 ? refusal.holder().filter(node -> !node.equals(nodes.self()))
                 : Optional.empty();
-        if (holder.filter(this::isConnected).isPresent() && asked.to().equals(nodes.self())) {
+        if (holder.isPresent()
+                && asked.to().equals(nodes.self())
+                && nodes.isConnected(holder.get(), services.transport())) {
             Forwarded request = asked.request();
             services.emit(
                     new KvChange.RequestProxied(request.range(), request.from(), holder.get()));
@@ -108,10 +110,6 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
         }
         answer(asked.request(), answer);
         return this;
-    }
-
-    private boolean isConnected(NodeId node) {
-        return nodes.address(node).filter(services.transport()::isConnected).isPresent();
     }
 
     private static void answer(Forwarded request, BatchAnswer answer) {
