@@ -148,14 +148,17 @@ class ShrinkTest {
                         "shrink the file: biplane shrink many.yaml --seed 3");
     }
 
-    /** The user has had enough after the fourth run: what was found until then is written. */
+    /**
+     * The user has had enough after the third run: what was found until then is written. Seen to
+     * fail when latencies are made even last.
+     */
     @Test
     void an_interruption_keeps_the_smallest_so_far() throws Exception {
         Session session = new Session();
         int[] runs = {0};
         ScenarioEngine failing = (request, observer) -> {
             runs[0]++;
-            if (runs[0] == 4) {
+            if (runs[0] == 3) {
                 session.interruption().signal();
             }
             throw new RunCrashed(
