@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * the lists are in the order of their names, so that a system's start is the same on every machine.
  *
  * <p>Akka Cluster, where it is on the class path, brings serializers, one of which has a timer of
- * its own. Simulated systems are members of no cluster and run without them, so that a run is the
- * same whether the library is there or not.
+ * its own, and so does the remoting below it. Simulated systems are members of no cluster and run
+ * without them, so that a run is the same whether the library is there or not.
  */
 final class BootConfig {
     /** Lists to which each library's {@code reference.conf} adds. */
@@ -29,7 +29,7 @@ final class BootConfig {
 
     private static final String SERIALIZERS = "akka.actor.serializers";
     private static final String BINDINGS = "akka.actor.serialization-bindings";
-    private static final String CLUSTER = "akka.cluster.";
+    private static final List<String> CLUSTER = List.of("akka.cluster.", "akka.remote.");
 
     /** Immutable, and the same for every simulation; parsing it takes a millisecond. */
     static final Config CONFIG = load();
@@ -44,12 +44,20 @@ final class BootConfig {
                         .resolve()));
     }
 
-    /** Without serializers of Akka Cluster, and what is bound to them. */
+    /** An object that has hidden a plain value ignores all further fallbacks. */
+    static Config closed(Config overlay) {
+        return overlay.withFallback(CONFIG)
+                .root()
+                .withFallback(ConfigValueFactory.fromAnyRef(false))
+                .toConfig();
+    }
+
+    /** Without serializers of Akka Cluster and its remoting, and what is bound to them. */
     static Config withoutCluster(Config merged) {
         Set<String> names = new TreeSet<>();
         Config config = merged;
         for (Map.Entry<String, Object> serializer : entries(merged, SERIALIZERS)) {
-            if (String.valueOf(serializer.getValue()).startsWith(CLUSTER)) {
+            if (CLUSTER.stream().anyMatch(String.valueOf(serializer.getValue())::startsWith)) {
                 names.add(serializer.getKey());
                 config = config.withoutPath(path(SERIALIZERS, serializer.getKey()));
             }

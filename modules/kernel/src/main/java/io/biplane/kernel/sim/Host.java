@@ -70,6 +70,16 @@ public final class Host {
         return host.replace('.', '_');
     }
 
+    /**
+     * The overlay with the kernel's configuration below it, and no room for more:
+     * {@code withFallback} leaves it as it is. For programs that are booted often and add no
+     * defaults at run time; Akka Persistence merges any other configuration with itself for each of
+     * its plugins.
+     */
+    public static Config closedConfig(Config overlay) {
+        return BootConfig.closed(overlay);
+    }
+
     /** Boots the machine with an actor system whose guardian is what {@code program} makes. */
     public <T> ActorSystem<T> boot(Function<HostServices, Behavior<T>> program) {
         return boot(program, ConfigFactory.empty());

@@ -21,6 +21,20 @@ class BootConfigTest {
                 .contains("akka.serialization.SerializationExtension$");
     }
 
+    @Test
+    void a_closed_configuration_has_the_kernels_and_takes_no_other() {
+        Config closed = Host.closedConfig(ConfigFactory.parseString("akka.loglevel = OFF"));
+
+        assertThat(closed.getString("akka.loglevel")).isEqualTo("OFF");
+        assertThat(closed.getBoolean("akka.jvm-shutdown-hooks")).isFalse();
+        assertThat(closed.withFallback(ConfigFactory.parseString("x = 1")).hasPath("x"))
+                .isFalse();
+        assertThat(BootConfig.CONFIG
+                        .withFallback(ConfigFactory.parseString("x = 1"))
+                        .hasPath("x"))
+                .isTrue();
+    }
+
     /**
      * One of Akka Cluster's serializers starts a timer in every system.
      *
@@ -32,7 +46,7 @@ class BootConfigTest {
         Config without = ConfigFactory.parseString(
                 "akka.actor { serializers { ours = x.Ours }, serialization-bindings { \"x.A$B\" = ours } }");
         Config with = ConfigFactory.parseString(
-                        "akka.actor { serializers { data = akka.cluster.ddata.Serializer },"
+                        "akka.actor { serializers { data = akka.cluster.ddata.Serializer, misc = akka.remote.S },"
                                 + " serialization-bindings { \"akka.cluster.ddata.R$M\" = data } }")
                 .withFallback(without);
 

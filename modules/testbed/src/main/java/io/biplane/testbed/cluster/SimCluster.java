@@ -2,6 +2,8 @@ package io.biplane.testbed.cluster;
 
 import akka.actor.typed.ActorSystem;
 
+import com.typesafe.config.Config;
+
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -53,6 +55,9 @@ public final class SimCluster {
 
     /** Names a node's journal on its disk, whatever machine the disk is in. */
     static final String STORE = "store";
+
+    private static final Config AKKA = Host.closedConfig(PersistencePlugins.onlyOneSnapshot(STORE)
+            .withFallback(PersistencePlugins.simulated(STORE)));
 
     private final Simulation sim;
     private final ClusterId id;
@@ -486,7 +491,6 @@ public final class SimCluster {
                         services -> SystemClusterSupervisor.create(
                                 BootstrapLayout.boot(config, origin(node), node, invariants),
                                 services),
-                        PersistencePlugins.onlyOneSnapshot(STORE)
-                                .withFallback(PersistencePlugins.simulated(STORE)));
+                        AKKA);
     }
 }
