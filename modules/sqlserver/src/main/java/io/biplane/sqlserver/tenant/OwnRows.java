@@ -6,7 +6,9 @@ import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.CatalogKeys;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DescriptorCodec;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
@@ -54,6 +56,17 @@ record OwnRows(
                     SystemTables.instanceOf(tenant, row.key()), InstanceRecord.decode(row.value()));
         }
         return new OwnRows(ControlRows.settings(tenant, responses.get(0)), descriptors, instances);
+    }
+
+    /** Whether the catalog has a table that is not among these rows. */
+    boolean lacksAnyOf(TenantId tenant, CatalogSnapshot catalog) {
+        Key prefix = KeyEncoding.tenantPrefix(tenant.value());
+        for (TableDescriptor table : catalog.tables()) {
+            if (!descriptors.containsKey(CatalogKeys.descriptor(prefix, table.id()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Version of a table descriptor; empty when there is none. */

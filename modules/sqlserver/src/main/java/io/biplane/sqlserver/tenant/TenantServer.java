@@ -189,7 +189,12 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private void onRead(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
             OwnRows rows = OwnRows.read(state.tenant(), ok.responses());
-            if (!rows.descriptors().equals(state.rows().descriptors())) {
+            // A table that came and went between two reads makes no difference between them.
+            if (!rows.descriptors().equals(state.rows().descriptors())
+                    || catalogCache
+                            .cached()
+                            .filter(copy -> rows.lacksAnyOf(state.tenant(), copy))
+                            .isPresent()) {
                 catalogCache.invalidate();
             }
             state.rows(rows);
