@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code biplane failover}. */
 final class FailoverTest {
@@ -36,9 +37,15 @@ final class FailoverTest {
                         "--out",
                         "" + page))
                 .isZero();
-        assertThat(session.out().lines().skip(1))
-                .hasSize(3)
-                .allMatch(line -> line.startsWith("kill") && line.endsWith("100%"));
+        for (String phase : List.of("lease ended", "lease taken", "first served")) {
+            assertThat(session.out()
+                            .lines()
+                            .filter(line -> line.matches("kill +\\w+ lease +" + phase + " .*")))
+                    .as(phase)
+                    .hasSize(3)
+                    .allMatch(line -> line.endsWith("100%"));
+        }
+        assertThat(session.out()).contains("kill: Under an epoch lease an idle range is quiesced");
         assertThat(Files.readAllLines(csv))
                 .hasSizeGreaterThan(40)
                 .anyMatch(
@@ -48,13 +55,45 @@ final class FailoverTest {
                 .doesNotContain("href=\"http", "src=");
     }
 
-    /** With this seed votes are split for one range. */
+    /**
+     * A killed node resets its connections; a silent one holds the requests that were sent to it
+     * until its connections are given up, however soon its leases are taken.
+     */
+    @Test
+    void the_phases_follow_one_another_and_silence_delays_the_first_answer() throws Exception {
+        List<String> killed = rows("kill", 1);
+        List<String> silent = rows("power_off", 1);
+        String lease = "leader lease";
+        for (List<String> lines : List.of(killed, silent)) {
+            assertThat(Stream.of("lease ended", "elected", "lease taken", "first served")
+                            .map(phase -> times(lines, lease, phase).get(0)))
+                    .isSorted()
+                    .doesNotHaveDuplicates();
+            assertThat(times(lines, lease, "noticed"))
+                    .hasSameSizeAs(times(lines, lease, "first served"));
+        }
+        assertThat(times(killed, lease, "first served").get(0)).isLessThan(5);
+        assertThat(times(silent, lease, "lease taken").get(0)).isLessThan(5);
+        assertThat(times(silent, lease, "first served")).allMatch(seconds -> seconds > 6);
+    }
+
+    @Test
+    void ranges_that_nobody_takes_are_told() {
+        Session session = new Session();
+        assertThat(session.run("failover", "--failures", "1", "--only", "stuck_actor"))
+                .isZero();
+        assertThat(session.out())
+                .containsPattern("stuck actor +epoch lease +lease taken +0 ")
+                .contains("by design nobody takes them");
+    }
+
+    /** With this seed one range needs a second election. */
     @Test
     void a_second_election_is_told() {
         Session session = new Session();
-        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "39"))
+        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "9"))
                 .isZero();
-        assertThat(session.out()).contains("80%", "kill: Some ranges needed a second election");
+        assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
     }
 
     /**

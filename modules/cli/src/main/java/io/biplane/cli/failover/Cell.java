@@ -2,11 +2,9 @@ package io.biplane.cli.failover;
 
 import io.biplane.kv.api.LeaseKind;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Function;
 
 /**
  * All phases of one kind of event under one condition: what has a picture of its own.
@@ -19,35 +17,26 @@ record Cell(String event, String condition, List<Phase> phases) {
         phases = List.copyOf(phases);
     }
 
-    /** Of ranges whose node failed; the published time is that until the lease is taken. */
+    /** Of ranges whose node failed: a phase for each moment, in their order. */
     static Cell of(Failure failure, LeaseKind kind, List<Takeover> takeovers) {
         return new Cell(
                 failure.words(),
                 kind.name().toLowerCase(Locale.ROOT) + " lease",
-                List.of(
-                        phase("noticed", Optional.empty(), takeovers, Takeover::noticedNanos),
-                        phase("elected", Optional.empty(), takeovers, Takeover::electedNanos),
-                        phase(
-                                "lease taken",
-                                Optional.of(Published.of(kind)),
-                                takeovers,
-                                takeover -> OptionalLong.of(takeover.takenNanos()))));
+                Arrays.stream(Takeover.Moment.values())
+                        .map(moment -> phase(moment, kind, takeovers))
+                        .toList());
     }
 
-    private static Phase phase(
-            String name,
-            Optional<Published> published,
-            List<Takeover> takeovers,
-            Function<Takeover, OptionalLong> time) {
+    private static Phase phase(Takeover.Moment moment, LeaseKind kind, List<Takeover> takeovers) {
         return new Phase(
-                name,
-                published,
+                moment.words(),
+                Published.of(moment, kind),
                 takeovers.stream()
-                        .filter(takeover -> time.apply(takeover).isPresent())
+                        .filter(takeover -> takeover.nanos().containsKey(moment))
                         .map(takeover -> new Phase.Sample(
                                 takeover.seed(),
                                 takeover.range(),
-                                time.apply(takeover).getAsLong()))
+                                takeover.nanos().get(moment)))
                         .toList());
     }
 }

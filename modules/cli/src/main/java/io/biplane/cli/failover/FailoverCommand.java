@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * {@code biplane failover}: how long ranges are without a leaseholder when its node fails, and what
@@ -93,8 +93,7 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--out"},
             paramLabel = "FILE.html",
-            description = "Also write a page with a picture for each row of the first table and "
-                    + "each block of the second.")
+            description = "Also write a page with a picture for each block of the tables.")
     private Optional<Path> out = Optional.empty();
 
     @Mixin
@@ -119,97 +118,123 @@ public final class FailoverCommand implements Callable<Integer> {
         DepartureTable clients = new DepartureTable();
         try (Interruption.Polling polling = environment.interruption().poll();
                 VariantThreads threads = VariantThreads.of(jobs)) {
+            // All runs are begun before any is waited for: no thread idles at the end of a cell.
+            List<Runnable> entries = new ArrayList<>();
             for (Failure failure : failing) {
-                add(
+                entries.add(begin(
                         failure,
                         LEADER_LEASES,
                         threads,
                         ranges,
                         LeaseKind.LEADER,
-                        LeaseKind.EXPIRATION);
-                add(failure, EPOCH_LEASES, threads, ranges, LeaseKind.EPOCH);
+                        LeaseKind.EXPIRATION));
+                entries.add(begin(failure, EPOCH_LEASES, threads, ranges, LeaseKind.EPOCH));
             }
             for (Departure departure : going) {
-                add(departure, true, threads, clients);
-                add(departure, false, threads, clients);
+                entries.add(begin(departure, true, threads, clients));
+                entries.add(begin(departure, false, threads, clients));
             }
+            entries.forEach(Runnable::run);
         }
-        String text = failing.isEmpty()
-                ? clients.text()
-                : going.isEmpty() ? ranges.text() : ranges.text() + "\n" + clients.text();
+        List<PhaseRows> tables = List.of(ranges.rows(), clients.rows());
+        String text = tables.stream()
+                .map(PhaseRows::text)
+                .filter(table -> !table.isEmpty())
+                .collect(Collectors.joining("\n"));
         environment.out().print(text);
         environment.out().flush();
         List<Cell> cells =
-                Stream.concat(ranges.cells().stream(), clients.cells().stream()).toList();
+                tables.stream().flatMap(table -> table.cells().stream()).toList();
         csv.ifPresent(file -> write(file, FailoverFiles.csv(cells)));
         out.ifPresent(file -> write(file, FailoverFiles.page(text, cells)));
         if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED.number();
         }
-        return (ranges.isExplained() && clients.isExplained() ? ExitCode.OK : ExitCode.BROKEN)
+        return (tables.stream().allMatch(PhaseRows::isExplained) ? ExitCode.OK : ExitCode.BROKEN)
                 .number();
     }
 
-    private void add(
+    /** Begins the runs of a release; what it returns waits for them and fills in their cells. */
+    private Runnable begin(
             Failure failure,
             String release,
             VariantThreads threads,
             FailoverTable table,
             LeaseKind... kinds) {
-        if (environment.interruption().isRequested()) {
-            return;
-        }
         String names = Arrays.stream(kinds)
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", "));
-        tell(failure.words() + ", " + names);
-        List<Takeover> takeovers = runs(threads, failures, (engine, runSeed) -> {
-                    FailoverRun watch = new FailoverRun(runSeed);
-                    run(engine, header(failure.scenario(release), runSeed), watch, watch::isOver);
-                    return watch.takeovers();
-                })
-                .stream()
-                .flatMap(List::stream)
-                .toList();
-        for (LeaseKind kind : kinds) {
-            table.add(failure, kind, takeovers);
-        }
+        SeededRun<List<Takeover>> run = (engine, runSeed) -> {
+            FailoverRun watch = new FailoverRun(runSeed);
+            run(engine, header(failure.scenario(release), runSeed), watch, watch::isOver);
+            return watch.takeovers();
+        };
+        return begin(failure.words() + ", " + names, threads, failures, run, runs -> {
+            List<Takeover> takeovers = runs.stream().flatMap(List::stream).toList();
+            Arrays.stream(kinds).forEach(kind -> table.add(failure, kind, takeovers));
+        });
     }
 
-    private void add(
+    private Runnable begin(
             Departure departure,
             boolean isVirtualized,
             VariantThreads threads,
             DepartureTable table) {
-        if (environment.interruption().isRequested()) {
-            return;
-        }
-        tell(departure.words() + (isVirtualized ? ", virtualized" : ", not virtualized"));
-        int count = (failures + departure.departures() - 1) / departure.departures();
-        table.add(departure, isVirtualized, runs(threads, count, (engine, runSeed) -> {
+        SeededRun<DepartureRun> run = (engine, runSeed) -> {
             DepartureRun watch = new DepartureRun(runSeed);
             run(engine, header(departure.scenario(isVirtualized), runSeed), watch, watch::isOver);
             watch.end();
             return watch;
-        }));
+        };
+        return begin(
+                departure.words() + (isVirtualized ? ", virtualized" : ", not virtualized"),
+                threads,
+                (failures + departure.departures() - 1) / departure.departures(),
+                run,
+                runs -> table.add(departure, isVirtualized, runs));
+    }
+
+    /**
+     * @param table gets what each seed's run gives, in order of seeds. Runs that an interrupt has
+     *     cut short are left out; it gets nothing when all were
+     */
+    private <T> Runnable begin(
+            String what,
+            VariantThreads threads,
+            int count,
+            SeededRun<T> run,
+            Consumer<List<T>> table) {
+        ScenarioEngine engine = environment.engine().get();
+        List<FutureTask<Optional<T>>> runs = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            long runSeed = seed + i;
+            FutureTask<Optional<T>> task = new FutureTask<>(() -> {
+                if (environment.interruption().isRequested()) {
+                    return Optional.empty();
+                }
+                if (runSeed == seed) {
+                    tell(what);
+                }
+                return Optional.of(run.of(engine, runSeed))
+                        .filter(whole -> !environment.interruption().isRequested());
+            });
+            runs.add(task);
+            threads.executor().execute(task);
+        }
+        return () -> {
+            List<T> results = runs.stream()
+                    .map(VariantThreads::result)
+                    .flatMap(Optional::stream)
+                    .toList();
+            if (!results.isEmpty()) {
+                table.accept(results);
+            }
+        };
     }
 
     private void tell(String what) {
         environment.err().print("failover: " + what + "\n");
         environment.err().flush();
-    }
-
-    /** What each seed's run gives, in order of seeds. */
-    private <T> List<T> runs(VariantThreads threads, int count, SeededRun<T> run) {
-        ScenarioEngine engine = environment.engine().get();
-        List<FutureTask<T>> runs = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            long runSeed = seed + i;
-            FutureTask<T> task = new FutureTask<>(() -> run.of(engine, runSeed));
-            runs.add(task);
-            threads.executor().execute(task);
-        }
-        return runs.stream().map(VariantThreads::result).toList();
     }
 
     /** Something to measure. */

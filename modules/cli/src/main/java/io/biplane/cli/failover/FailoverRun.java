@@ -1,18 +1,23 @@
 package io.biplane.cli.failover;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.cli.failover.Takeover.Moment;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kv.api.LeaseKind;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunObserver;
 
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /** Watches one run, and tells which ranges changed hands over the failure, and when. */
 final class FailoverRun implements RunObserver {
@@ -23,12 +28,18 @@ final class FailoverRun implements RunObserver {
     static final long LAST_LOOK_NANOS = 100_000_000L;
 
     private final long seed;
-    private final Map<RangeId, Long> elections = new TreeMap<>();
-    /** Ranges whose lease ran out under its holder, and that nobody has taken yet. */
-    private final TreeSet<RangeId> expired = new TreeSet<>();
+    /** The leases that the node had when it failed. */
+    private final Map<RangeId, LeaseKind> leases = new TreeMap<>();
+    /** What has happened to each of those ranges, in nanoseconds since the failure. */
+    private final Map<RangeId, Map<Moment, Long>> moments = new TreeMap<>();
+    /** When stores withdrew their support for the node, by their hosts. */
+    private final Map<String, Long> withdrawals = new TreeMap<>();
 
-    private final TreeMap<RangeId, Takeover> takeovers = new TreeMap<>();
-    private OptionalLong noticed = OptionalLong.empty();
+    /** The simulation's time, from when there is one. */
+    private LongSupplier clock = () -> 0;
+    /** By {@link #clock}; never, until the run's zero is known. */
+    private long failsAtNanos = Long.MAX_VALUE;
+
     private boolean isOver;
 
     FailoverRun(long seed) {
@@ -37,50 +48,113 @@ final class FailoverRun implements RunObserver {
 
     /** In order of ranges. */
     List<Takeover> takeovers() {
-        return new ArrayList<>(takeovers.values());
+        return leases.entrySet().stream()
+                .map(lease -> new Takeover(
+                        lease.getValue(),
+                        seed,
+                        lease.getKey().toString(),
+                        moments.getOrDefault(lease.getKey(), Map.of())))
+                .toList();
     }
 
     /**
-     * Whether all time is over in which ranges can change hands. A run that is stopped then spares
-     * the reading of its final state, a third of its cost, which nobody asks for.
+     * Whether the node is missed and all its ranges are served again, or all time is over in which
+     * they could be. A run that is stopped then spares the rest, and the reading of its final
+     * state.
      */
     boolean isOver() {
         return isOver;
     }
 
     @Override
-    public void progress(Scenario scenario, long atNanos) {
-        isOver |= atNanos >= scenario.horizonNanos() - LAST_LOOK_NANOS;
+    public void simulationMade(Scenario scenario, Simulation simulation) {
+        clock = simulation::nowNanos;
+        // From the trace itself, since leases are first taken before the run's zero.
+        simulation.trace().onStateChange(event -> {
+            if (event instanceof TraceEvent.StateChanged changed) {
+                onChange(changed.host(), changed.change());
+            }
+        });
+        simulation.trace().onMeasurement(this::onMeasurement);
     }
 
     @Override
-    public void change(long atNanos, String host, StateChange change) {
-        long since = atNanos - FAILS_AT_NANOS;
-        if (since < 0 || host.equals(Failure.HOST)) {
+    public void progress(Scenario scenario, long atNanos) {
+        if (atNanos == 0) {
+            failsAtNanos = clock.getAsLong() + FAILS_AT_NANOS;
+        }
+        isOver |= atNanos >= scenario.horizonNanos() - LAST_LOOK_NANOS
+                || atNanos > FAILS_AT_NANOS
+                        && leases.keySet().stream()
+                                .allMatch(range ->
+                                        has(range, Moment.SERVED) && has(range, Moment.NOTICED));
+    }
+
+    private boolean hasFailed() {
+        return clock.getAsLong() >= failsAtNanos;
+    }
+
+    private long sinceNanos() {
+        return clock.getAsLong() - failsAtNanos;
+    }
+
+    private void onChange(String host, StateChange change) {
+        boolean isFailing = host.equals(Failure.HOST);
+        if (!hasFailed()) {
+            if (change instanceof KvServerChange.LeaseAcquired lease) {
+                leases.remove(lease.range());
+                if (isFailing) {
+                    leases.put(lease.range(), lease.leaseKind());
+                }
+            }
+        } else if (!isFailing) {
+            onChangeElsewhere(host, change);
+        }
+    }
+
+    private void onChangeElsewhere(String host, StateChange change) {
+        if (change instanceof KvServerChange.NodeStateChanged news
+                && Failure.HOST.equals(news.node().toString())
+                && news.state() != NodeState.LIVE) {
+            leases.keySet().forEach(range -> first(range, Moment.NOTICED, sinceNanos()));
+        } else if (change instanceof KvServerChange.LeaderElected elected) {
+            untilTaken(elected.range(), Moment.ELECTED, sinceNanos());
+        } else if (change instanceof KvServerChange.LeaseAcquired lease) {
+            if (leases.get(lease.range()) == LeaseKind.LEADER && withdrawals.containsKey(host)) {
+                untilTaken(lease.range(), Moment.ENDED, withdrawals.get(host));
+            }
+            untilTaken(lease.range(), Moment.TAKEN, sinceNanos());
+        }
+    }
+
+    private void onMeasurement(String host, Measurement measurement) {
+        if (!hasFailed() || host.equals(Failure.HOST)) {
             return;
         }
-        if (change instanceof KvServerChange.NodeStateChanged news) {
-            if (noticed.isEmpty()
-                    && Failure.HOST.equals("n" + news.node().value())
-                    && news.state() != NodeState.LIVE) {
-                noticed = OptionalLong.of(since);
-            }
-        } else if (change instanceof KvServerChange.LeaderElected elected) {
-            elections.putIfAbsent(elected.range(), since);
-        } else if (change instanceof KvServerChange.LeaseExpired ended) {
-            expired.add(ended.range());
-        } else if (change instanceof KvServerChange.LeaseAcquired lease
-                && expired.remove(lease.range())) {
-            Long election = elections.get(lease.range());
-            takeovers.putIfAbsent(
-                    lease.range(),
-                    new Takeover(
-                            lease.leaseKind(),
-                            seed,
-                            lease.range().toString(),
-                            noticed,
-                            election == null ? OptionalLong.empty() : OptionalLong.of(election),
-                            since));
+        if (measurement instanceof LeaseMeasurement.Expired expired) {
+            untilTaken(expired.range(), Moment.ENDED, sinceNanos() - expired.agoNanos());
+        } else if (measurement instanceof LeaseMeasurement.SupportWithdrawn withdrawn
+                && Failure.HOST.equals(withdrawn.peer().toString())) {
+            withdrawals.putIfAbsent(host, sinceNanos());
+        } else if (measurement instanceof LeaseMeasurement.Served served
+                && has(served.range(), Moment.TAKEN)) {
+            first(served.range(), Moment.SERVED, sinceNanos());
         }
+    }
+
+    private boolean has(RangeId range, Moment moment) {
+        return moments.getOrDefault(range, Map.of()).containsKey(moment);
+    }
+
+    /** What counts only while the range is without a leaseholder. */
+    private void untilTaken(RangeId range, Moment moment, long nanos) {
+        if (leases.containsKey(range) && !has(range, Moment.TAKEN)) {
+            first(range, moment, nanos);
+        }
+    }
+
+    private void first(RangeId range, Moment moment, long nanos) {
+        moments.computeIfAbsent(range, none -> new EnumMap<>(Moment.class))
+                .putIfAbsent(moment, nanos);
     }
 }

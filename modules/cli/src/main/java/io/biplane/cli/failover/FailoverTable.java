@@ -1,91 +1,72 @@
 package io.biplane.cli.failover;
 
+import io.biplane.cli.failover.Takeover.Moment;
 import io.biplane.kv.api.LeaseKind;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 
-/** Prints what became of the ranges of failed nodes. */
+/** What became of the ranges of failed nodes, and why where that is not as published. */
 final class FailoverTable {
-    private static final String ROW = "%-15s %-11s %7s  %-22s %-22s %-22s %-11s %s";
+    private static final String PEAKS =
+            "first served: The published upper end is the longest wait of a client that Cockroach Labs "
+                    + "measured under such failures. A request that went to a silent node waits "
+                    + "until the connection is given up, after 6 s.";
 
     private static final String SECOND_ELECTION =
             "Some ranges needed a second election, of which the published sums have one: a replica "
                     + "asked for votes while another still supported the dead leader, or votes were "
                     + "split.";
 
-    private final List<String> lines = new ArrayList<>();
-    /** Below the table, each once. */
-    private final Set<String> notes = new LinkedHashSet<>();
+    private static final String QUIESCED =
+            "Under an epoch lease an idle range is quiesced and runs no election timer: it elects "
+                    + "when its leader's liveness has expired.";
 
-    private final List<Cell> cells = new ArrayList<>();
-    private boolean isExplained = true;
+    private final PhaseRows rows = new PhaseRows("failure", "lease", 2);
 
-    FailoverTable() {
-        lines.add(row(
-                "failure",
-                "lease",
-                "ranges",
-                "noticed (s)",
-                "elected (s)",
-                "lease taken (s)",
-                "published",
-                "inside"));
-    }
-
-    private static String row(Object... cells) {
-        return String.format(Locale.ROOT, ROW, cells).stripTrailing();
-    }
-
-    /** One more row: all takeovers of one kind of lease after one kind of failure. */
+    /** One more cell: all ranges with one kind of lease after one kind of failure. */
     void add(Failure failure, LeaseKind kind, List<Takeover> all) {
         List<Takeover> takeovers =
                 all.stream().filter(takeover -> takeover.kind() == kind).toList();
         Cell cell = Cell.of(failure, kind, takeovers);
-        Phase taken = cell.phases().get(cell.phases().size() - 1);
-        List<Object> row = new ArrayList<>(
-                List.of(cell.event(), kind.name().toLowerCase(Locale.ROOT), takeovers.size()));
-        cell.phases().forEach(phase -> row.add(phase.spread(2)));
-        Published published = Published.of(kind);
-        row.addAll(List.of(published, taken.insidePercent()));
-        lines.add(row(row.toArray()));
-        cells.add(cell);
-        if (takeovers.isEmpty() || taken.inside() < takeovers.size()) {
-            notes.add(failure.words() + ": " + whyOutside(failure, published, takeovers));
+        rows.add(cell);
+        rows.note(PEAKS);
+        if (takeovers.isEmpty()) {
+            rows.unexplained(cell, Moment.TAKEN.words());
+        }
+        for (Takeover takeover : takeovers) {
+            for (Moment moment : Moment.values()) {
+                if (!takeover.isAsPublished(moment)) {
+                    whyOutside(failure, takeover, moment)
+                            .ifPresentOrElse(
+                                    why -> rows.note(failure.words() + ": " + why),
+                                    () -> rows.unexplained(cell, moment.words()));
+                }
+            }
         }
     }
 
-    private String whyOutside(Failure failure, Published published, List<Takeover> takeovers) {
+    private static Optional<String> whyOutside(Failure failure, Takeover takeover, Moment moment) {
         if (!failure.whyOutside().isEmpty()) {
-            return failure.whyOutside();
+            return Optional.of(failure.whyOutside());
         }
-        boolean isElectedAgain = !takeovers.isEmpty()
-                && takeovers.stream()
-                        .filter(takeover -> !published.holds(takeover.takenNanos()))
-                        .allMatch(takeover -> takeover.electedNanos().isPresent()
-                                && published.holdsWithSecondElection(takeover.takenNanos()));
-        isExplained &= isElectedAgain;
-        return isElectedAgain
-                ? SECOND_ELECTION
-                : "outside the published times, and nothing explains it.";
+        Long nanos = takeover.nanos().get(moment);
+        boolean isByElection = (moment == Moment.ELECTED || moment == Moment.TAKEN)
+                && takeover.nanos().containsKey(Moment.ELECTED);
+        if (nanos == null || !isByElection) {
+            return Optional.empty();
+        }
+        if (takeover.kind() == LeaseKind.EPOCH
+                && takeover.isAsPublished(Moment.TAKEN)
+                && nanos >= takeover.nanos().getOrDefault(Moment.ENDED, Long.MAX_VALUE)) {
+            return Optional.of(QUIESCED);
+        }
+        return Published.of(moment, takeover.kind())
+                .filter(published -> published.holdsWithSecondElection(nanos))
+                .map(late -> SECOND_ELECTION);
     }
 
-    /** Whether everything is as published, or known to differ. */
-    boolean isExplained() {
-        return isExplained;
-    }
-
-    /** The table and what explains it, a line end at its end. */
-    String text() {
-        String below = notes.isEmpty() ? "" : "\n" + String.join("\n", notes) + "\n";
-        return String.join("\n", lines) + "\n" + below;
-    }
-
-    /** What was added, in that order. */
-    List<Cell> cells() {
-        return List.copyOf(cells);
+    PhaseRows rows() {
+        return rows;
     }
 }

@@ -57,9 +57,9 @@ enum Failure {
         return whyOutside;
     }
 
-    /** Time simulated: for what takes longer than a dead node, beyond the end of its process. */
+    /** Time simulated at most: beyond a second election, or the end of a stalled process. */
     private String horizon() {
-        return this == DISK_STALL || this == STUCK_ACTOR ? "32s" : "14s";
+        return this == DISK_STALL ? "32s" : "14s";
     }
 
     /** The scenario: the node fails {@link FailoverRun#FAILS_AT_NANOS} after its beginning. */
@@ -71,8 +71,8 @@ enum Failure {
                     nodes: 5
                     version: "%s"
                     storage: heap
-                    virtual_clusters: { main: { ranges: 20 } }
-                load: { kv: { virtual_cluster: main, workload: kv, clients: 2, rate: 5/s, keys: 100, timeout: 60s } }
+                    virtual_clusters: { main: { ranges: 10 } }
+                load: { kv: { virtual_cluster: main, workload: kv, clients: 30, rate: 20/s, keys: 200, from: 2s, timeout: 60s } }
                 warmup: 0s
                 horizon: %s
                 timeline: [{ at: 2s, id: fails, %s }]

@@ -3,6 +3,7 @@ package io.biplane.cli.failover;
 import io.biplane.kv.api.LeaseKind;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * How long something takes, as published.
@@ -17,6 +18,15 @@ record Published(double fromSeconds, double toSeconds) {
      * way when its node failed is not there: the lease ends so much earlier.
      */
     private static final double UNDER_WAY_SECONDS = 0.05;
+
+    /** A lease or liveness record of 6 s, renewed each 3 s. */
+    private static final Published EXPIRY = new Published(3.0, 6.0);
+    /** Support for 3 s, asked for each second, looked at each 100 ms. */
+    private static final Published WITHDRAWAL = new Published(2.0, 3.1);
+    /** A heartbeat each second, a timeout of 2 s to 4 s, three round trips. */
+    private static final Published ELECTION = new Published(1.0, 5.2);
+    /** {@link #WITHDRAWAL}, a jitter of up to 2 s, three round trips. */
+    private static final Published FORTIFIED_ELECTION = new Published(2.0, 6.3);
 
     /**
      * Until a drained node closes a connection: transactions have as long. Source: default of
@@ -48,6 +58,32 @@ record Published(double fromSeconds, double toSeconds) {
             case EXPIRATION -> new Published(3.0, 6.4);
             case EPOCH -> new Published(3.0, 7.2);
             case LEADER -> new Published(2.0, 6.7);
+        };
+    }
+
+    /**
+     * When a moment of a failover comes; empty where nothing is published. Source:
+     * docs/reference/ground-truth.md T5.
+     */
+    static Optional<Published> of(Takeover.Moment moment, LeaseKind kind) {
+        return switch (moment) {
+            case NOTICED -> Optional.empty();
+            case ENDED -> Optional.of(kind == LeaseKind.LEADER ? WITHDRAWAL : EXPIRY);
+            case ELECTED -> Optional.of(kind == LeaseKind.LEADER ? FORTIFIED_ELECTION : ELECTION);
+            case TAKEN -> Optional.of(of(kind));
+            case SERVED -> Optional.of(new Published(of(kind).fromSeconds, peakSeconds(kind)));
+        };
+    }
+
+    /**
+     * The longest that a client waited in Cockroach Labs' {@code failover/chaos} tests of February
+     * 2025, which fail nodes in these ways among others; the higher of read-only and read-write.
+     */
+    private static double peakSeconds(LeaseKind kind) {
+        return switch (kind) {
+            case EXPIRATION -> 19.327;
+            case EPOCH -> 16.642;
+            case LEADER -> 13.421;
         };
     }
 

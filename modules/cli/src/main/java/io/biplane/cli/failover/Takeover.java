@@ -2,23 +2,56 @@ package io.biplane.cli.failover;
 
 import io.biplane.kv.api.LeaseKind;
 
-import java.util.OptionalLong;
+import java.util.Map;
 
 /**
- * How one range got another leaseholder. Times are nanoseconds since the failure.
+ * What became of one range whose leaseholder failed.
  *
  * @param kind of the lease
  * @param range such as {@code r7}
- * @param noticedNanos when a node first held the failed one for not alive; empty: not before the
- *     lease was taken
- * @param electedNanos when the new leaseholder, or one before it, was elected to lead the range's
- *     Raft group; empty: the group kept its leader
- * @param takenNanos when the lease was taken
+ * @param nanos since the failure, of each moment that it had
  */
-record Takeover(
-        LeaseKind kind,
-        long seed,
-        String range,
-        OptionalLong noticedNanos,
-        OptionalLong electedNanos,
-        long takenNanos) {}
+record Takeover(LeaseKind kind, long seed, String range, Map<Moment, Long> nanos) {
+    Takeover {
+        nanos = Map.copyOf(nanos);
+    }
+
+    /**
+     * Whether the moment came when it is published to; of those left out, only the lease has to.
+     */
+    boolean isAsPublished(Moment moment) {
+        return nanos.containsKey(moment)
+                ? Published.of(moment, kind)
+                        .map(published -> published.holds(nanos.get(moment)))
+                        .orElse(true)
+                : moment != Moment.TAKEN;
+    }
+
+    /** Where the phases of a failover end. */
+    enum Moment {
+        /** A node held the failed one for not alive, which leases need not wait for. */
+        NOTICED("noticed"),
+        /**
+         * The old lease expired, or its holder's liveness record; of a leader lease, the next
+         * holder's store withdrew its support.
+         */
+        ENDED("lease ended"),
+        /** The range's Raft group elected another leader; left out when it kept the one it had. */
+        ELECTED("elected"),
+        /** Another node applied a lease of its own. */
+        TAKEN("lease taken"),
+        /** That node evaluated a request; left out when none came. */
+        SERVED("first served");
+
+        private final String words;
+
+        Moment(String words) {
+            this.words = words;
+        }
+
+        /** For people. */
+        String words() {
+            return words;
+        }
+    }
+}

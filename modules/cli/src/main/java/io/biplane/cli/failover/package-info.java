@@ -3,14 +3,14 @@
  * are drained, restarted or lost with their zone: {@code biplane failover}.
  *
  * <p>Entry type: {@link io.biplane.cli.failover.FailoverCommand}. Of a {@code Failure} every range
- * whose lease ran out under node 1 and was taken by another is a sample, by kind of lease. Of a
- * {@code Departure} every node that goes is one, with its clients and ranges, with virtual clusters
- * and without. A {@code Cell} is all that was measured of one of them under one condition: what has
- * a picture. One cluster a run; each seed's timers have phases of their own.
+ * whose lease node 1 had is a sample, by kind of lease, with the moments of its {@code Takeover}.
+ * Of a {@code Departure} every node that goes is one, with its clients and ranges, with virtual
+ * clusters and without. A {@code Cell} is all that was measured of one of them under one condition:
+ * what has a picture. One cluster a run; each seed's timers have phases of their own.
  *
  * <p>Left out: other loads and settings, which scenarios measure. Sources of the published times:
  * {@link io.biplane.cli.failover.Published}.
  *
- * <p>Decisions: docs/decisions/0255, docs/decisions/0278.
+ * <p>Decisions: docs/decisions/0255, docs/decisions/0278, docs/decisions/0317.
  */
 package io.biplane.cli.failover;

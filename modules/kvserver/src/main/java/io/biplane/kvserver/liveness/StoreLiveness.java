@@ -18,6 +18,7 @@ import io.biplane.kernel.host.Disk;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.clock.ClockDoor;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.liveness.SupportView.Support;
 
 import java.time.Duration;
@@ -245,6 +246,11 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
     private Behavior<Command> onCheck() {
         SupportCore next = core.withdrawn(setup.clock().peek());
         if (!next.equals(core)) {
+            next.view().given().forEach((peer, support) -> {
+                if (!support.equals(core.view().given().get(peer))) {
+                    setup.services().measured(new LeaseMeasurement.SupportWithdrawn(peer));
+                }
+            });
             core = next;
             save();
         }

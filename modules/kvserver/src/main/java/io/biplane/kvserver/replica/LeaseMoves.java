@@ -10,8 +10,10 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.lease.LeaseStatus;
+import io.biplane.kvserver.liveness.LivenessRecord;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.raft.ReplicaId;
@@ -156,8 +158,23 @@ final class LeaseMoves {
                 && last.get().sequence() < next.sequence();
         if (isTakeover) {
             context.services().emit(new KvServerChange.LeaseExpired(context.range()));
+            measureExpiry(last.get());
         }
         propose(leasing.stamped(next));
+    }
+
+    /** A leader lease has no expiration: it ends with its support. */
+    private void measureExpiry(Lease last) {
+        NodeViews views = context.node().views();
+        Optional<Timestamp> expiration = switch (last.kind()) {
+            case EXPIRATION -> Optional.of(last.expiration());
+            case EPOCH ->
+                views.liveness().current().record(last.holder()).map(LivenessRecord::expiration);
+            case LEADER -> Optional.empty();
+        };
+        expiration.ifPresent(at -> context.services()
+                .measured(new LeaseMeasurement.Expired(
+                        context.range(), views.clock().watch().wallNanos() - at.wallNanos())));
     }
 
     private void propose(Lease lease) {

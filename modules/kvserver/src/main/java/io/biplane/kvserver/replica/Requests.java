@@ -14,6 +14,7 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.Behind;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.Proposed;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.kvserver.command.ProposalId;
@@ -214,6 +215,9 @@ final class Requests {
         Evaluation evaluation =
                 evaluator.evaluate(execute.batch(), state.descriptor(), clock().now());
         context.observer().serves(context.self(), state, evaluation.at());
+        if (context.services().isMeasuring()) {
+            context.services().measured(new LeaseMeasurement.Served(context.range()));
+        }
         context.services()
                 .charge(context.costs().evaluationNanos(execute.batch(), evaluation.reply()));
         long missedBytes = context.engine().takeMissedBytes();
