@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.config.KvCostModel;
+import io.biplane.kvserver.change.RecordsWritten;
 import io.biplane.storage.engine.Engine;
 
 /**
@@ -38,8 +39,16 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
         return node.settings().plantedBug() != PlantedKvBug.IGNORE_LEASE_SEQUENCE;
     }
 
-    /** The form in which records are written now. */
+    /** The form in which records are written now; asked for when some are. */
     int writtenFormat() {
+        int format = activeFormat();
+        if (services().isMeasuring()) {
+            services().measured(new RecordsWritten(format));
+        }
+        return format;
+    }
+
+    private int activeFormat() {
         return RecordFormat.of(node.views().version().current());
     }
 

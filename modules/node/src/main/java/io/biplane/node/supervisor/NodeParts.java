@@ -21,6 +21,7 @@ import io.biplane.kvserver.node.KvNodeConfig;
 import io.biplane.kvserver.node.KvNodeRefs;
 import io.biplane.kvserver.store.Store;
 import io.biplane.node.change.NodeChange;
+import io.biplane.node.change.VersionStored;
 import io.biplane.node.health.HealthActor;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
@@ -251,6 +252,7 @@ final class NodeParts {
     private void raise(ClusterVersion to, Runnable durable) {
         memory.raise(to, outcome -> {
             if (outcome == Disk.SyncOutcome.SYNCED) {
+                services.measured(new VersionStored(to));
                 if (!kv.views().version().current().isAtLeast(to)) {
                     kv.views().version().set(to);
                 }

@@ -44,8 +44,8 @@ public record Check(
                         + "replication; checked in every run with several clusters"),
         VERSION_ORDER(
                 false,
-                "no virtual cluster is ahead of the system's version, and the skew stays within "
-                        + "one major version"),
+                "no virtual cluster is ahead of the system's version, the skew stays within "
+                        + "one major version, and no form of a range's records, kind of lease or message of store liveness comes before its version is active"),
         EFFECTIVE_SETTINGS(
                 false,
                 "every SQL server works by the settings that the rows say: overrides for its virtual "

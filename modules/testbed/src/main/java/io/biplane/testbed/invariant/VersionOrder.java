@@ -23,7 +23,8 @@ import java.util.function.Predicate;
  * Watches in which order the virtual clusters of one cluster are finalized: none goes ahead of the
  * system, and the system goes no further than each that is served can follow in one upgrade: no
  * binary could serve it any more. A virtual cluster counts as served while every node says so, by
- * the rows it read last. Source: docs/reference/virtual-clusters.md; docs/decisions/0064.
+ * the rows it read last. What is written before its version is active, {@link VersionGates} finds.
+ * Source: docs/reference/virtual-clusters.md; docs/decisions/0064.
  */
 public final class VersionOrder {
     private static final String SYSTEM = "system";
@@ -33,17 +34,19 @@ public final class VersionOrder {
     /** Virtual clusters with a service, as each machine's process knows it. */
     private final Map<String, Set<String>> served = new TreeMap<>();
 
+    private final VersionGates gates;
     /** The first break; empty while there is none. */
     private String broken = "";
 
     /** @param active versions at the start, by virtual cluster, {@code system} among them */
     public VersionOrder(Map<String, ClusterVersion> active) {
         this.active = new TreeMap<>(active);
+        this.gates = new VersionGates(active.get(SYSTEM));
     }
 
     /** The first break, in words; empty while the order was kept. */
     public Optional<String> broken() {
-        return broken.isEmpty() ? Optional.empty() : Optional.of(broken);
+        return broken.isEmpty() ? gates.broken() : Optional.of(broken);
     }
 
     /**
@@ -52,6 +55,7 @@ public final class VersionOrder {
      * @param isOurs whether a machine is one of the cluster's
      */
     public void watch(Trace trace, Predicate<String> isOurs) {
+        gates.watch(trace, isOurs);
         trace.onStateChange(event -> {
             if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
                 ended(fault.host());
