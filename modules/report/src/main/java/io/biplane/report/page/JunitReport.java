@@ -116,6 +116,8 @@ public final class JunitReport implements ReportWriter {
         if (one.outcome() == Outcome.BROKEN) {
             line(xml, 3);
             xml.writeStartElement("failure");
+            // Surefire's reports count a failure without one as a success.
+            xml.writeAttribute("type", "biplane.Run");
             xml.writeAttribute("message", Visible.lines(replay + ": " + one.detail()));
             xml.writeCharacters(one.place() + "\n[[ATTACHMENT|report.html]]");
             xml.writeEndElement();

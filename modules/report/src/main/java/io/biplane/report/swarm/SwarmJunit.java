@@ -111,6 +111,10 @@ final class SwarmJunit {
     private void mark(String element, String message) throws XMLStreamException {
         line(3);
         xml.writeEmptyElement(element);
+        if (element.equals("failure")) {
+            // Surefire's reports count a failure without one as a success.
+            xml.writeAttribute("type", "biplane.Swarm");
+        }
         xml.writeAttribute("message", Visible.lines(message));
     }
 
