@@ -13,10 +13,15 @@ import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 import io.biplane.testkit.Golden;
 
+import org.apache.maven.plugins.surefire.report.ReportTestCase;
+import org.apache.maven.plugins.surefire.report.ReportTestSuite;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +132,20 @@ class SwarmTest {
                         lines -> assertThat(lines.lines())
                                 .hasSize(3)
                                 .allMatch(line -> line.contains("\"repeated\":\"same\"")));
+        assertThat(SurefireReport.of(folder.resolve("a/latest/failures/small-s2/latest/junit.xml"))
+                        .values())
+                .flatMap(ReportTestSuite::getTestCases)
+                .filteredOn(ReportTestCase::hasFailure)
+                .singleElement()
+                .matches(bound -> bound.getName().contains("kv.unavailable")
+                        && bound.getFailureMessage().startsWith("biplane replay "));
+        assertThat(SurefireReport.of(folder.resolve("a/latest/junit.xml"))
+                        .get("swarm.small")
+                        .getTestCases())
+                .hasSize(3)
+                .allMatch(seed -> seed.hasFailure()
+                        && seed.getFailureMessage().startsWith("biplane replay ")
+                        && seed.getFailureMessage().contains("--" + seed.getName()));
 
         List<Long> order = new ArrayList<>();
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
@@ -151,6 +170,8 @@ class SwarmTest {
         });
         assertThat(run(known, "--seeds", "2..5", "--jobs", "1")).isEqualTo(0);
         assertThat(order).containsExactly(4L, 2L, 3L, 5L);
+        assertThat(known.err()).contains("has seeds that were broken with another build (x)");
+        assertThat(again.err()).doesNotContain("another build");
         Map<String, String> alone = files("a");
         assertThat(run(session("b"), "--seeds", "2..5", "--jobs", "2")).isEqualTo(0);
         assertThat(files("b")).isEqualTo(alone);
@@ -274,6 +295,21 @@ class SwarmTest {
                         "--draws-of",
                         again.group(2));
         assertThat(made.get(Long.parseLong(again.group(1)))).isEqualTo(before);
+
+        // Broken once by its own draws, it has those again, and is the first however late its turn.
+        Files.writeString(
+                folder.resolve("a/swarm-corpus.tsv"),
+                again.group(1) + "\tx\t" + folder.resolve("small.yaml"));
+        made.clear();
+        Session known = session("a");
+        known.with((request, observer) -> {
+            known.interruption().signal();
+            return quick.run(request, observer);
+        });
+        assertThat(run(known, "--seeds", "1..520", "--jobs", "1")).isEqualTo(130);
+        assertThat(made)
+                .containsOnlyKeys(Long.parseLong(again.group(1)))
+                .doesNotContainValue(before);
     }
 
     /**
@@ -353,14 +389,38 @@ class SwarmTest {
 
     @Test
     void a_gate_is_not_green_before_enough_was_tried() throws Exception {
-        scenario("lease_acquired, drained", "20s");
+        scenario(
+                "lease_acquired, drained, \"event(node.moved)\", \"event(session.opened)\"", "20s");
         Session gate = session("a");
-        assertThat(run(gate, "--seeds", "1..3", "--jobs", "1", "--gate", "--floor", "faults=50"))
+        assertThat(run(
+                        gate,
+                        "--seeds",
+                        "1..3",
+                        "--jobs",
+                        "1",
+                        "--gate",
+                        "--floor",
+                        "faults=50",
+                        "--floor=operations=9999",
+                        "--floor=session_moved=1",
+                        "--floor=node_joined=1",
+                        "--floor=log.cut_early=4"))
                 .isEqualTo(3);
         assertThat(gate.out())
                 .contains("faults: kill took effect ", " times, the floor is 50")
                 .contains("sometimes: drained happened with no seed of ")
-                .doesNotContain("operations:", "runs:", "served:");
+                .contains("sometimes: event(node.moved) happened with no seed of ")
+                .contains(" were acknowledged, 9999 have to be")
+                .contains(
+                        "node_joined: was reached in 0 runs, the floor is 1", "log.cut_early: was")
+                .doesNotContain(
+                        "runs:", "served:", "sometimes: event(session.opened)", "session_moved:");
+        ReportTestSuite floors =
+                SurefireReport.of(folder.resolve("a/latest/junit.xml")).get("swarm.floors");
+        assertThat(floors.getTestCases())
+                .allMatch(ReportTestCase::hasFailure)
+                .extracting(ReportTestCase::getName)
+                .contains("faults", "sometimes", "operations");
 
         // The clock says that the budget ends while the third seed runs.
         long[] now = {0};
@@ -377,6 +437,62 @@ class SwarmTest {
         assertThat(run(late, "--seeds", "1..9", "--jobs", "1", "--budget", "1m"))
                 .as("without a gate a budget is how a search ends")
                 .isEqualTo(0);
+        String few =
+                "--seeds=1..9 --jobs=1 --budget=1m --floor=runs=2 --floor=faults=0 --floor=sometimes=0 --floor=served=0 --floor=canary=0";
+        now[0] = 0;
+        assertThat(run(late, few.split(" "))).as("also with floors").isZero();
+        now[0] = 0;
+        assertThat(run(late, (few + " --gate").split(" "))).isEqualTo(3);
+        assertThat(late.out()).contains("budget: it ended before the gate did");
+    }
+
+    @Test
+    void a_gate_is_not_green_when_service_does_not_come_back_or_nobody_sees_it() throws Exception {
+        Path file = scenario("20s");
+        String head = Files.readString(file).split("timeline:")[0] + "timeline:\n";
+        Files.writeString(file, head + "  - { at: 1s, pause: n2 }\n");
+        Session unhealed = session("a");
+        assertThat(run(unhealed, "--seeds", "1", "--gate", "--floor=canary=0")).isEqualTo(3);
+        assertThat(unhealed.out()).contains("served: no run went on after its last fault");
+
+        Files.writeString(file, head + "  - { at: 1s, kill: [n1, n2, n3] }\n");
+        Session unserved = session("b");
+        assertThat(run(unserved, "--seeds", "1", "--gate", "--floor=canary=0")).isEqualTo(3);
+        assertThat(unserved.out()).contains("after the last fault in 0 of 1 runs");
+    }
+
+    @Test
+    void a_full_disk_is_told_with_its_place_and_loses_nothing() throws Exception {
+        Path full = Path.of("/dev/full");
+        Assumptions.assumeTrue(Files.exists(full), "Linux has a device that is always full");
+        ScenarioEngine quick = quick(new ConcurrentSkipListMap<>());
+        Session session = session("a").with((request, observer) -> {
+            if (request.header().first().seed() == 3) {
+                try {
+                    Path results = folder.resolve("a/current/results.jsonl");
+                    Files.delete(results);
+                    Files.createSymbolicLink(results, full);
+                } catch (IOException unexpected) {
+                    throw new UncheckedIOException(unexpected);
+                }
+            }
+            return quick.run(request, observer);
+        });
+        assertThat(run(session, "--seeds", "1..5", "--jobs", "1")).isEqualTo(2);
+        Matcher told = Pattern.compile(
+                        "cannot write results to (\\S+): .*make room.* --resume \\1\n")
+                .matcher(session.err());
+        assertThat(told.find()).as(session.err()).isTrue();
+
+        List<Long> made = new ArrayList<>();
+        Session again = session("b").with((request, observer) -> {
+            made.add(request.header().first().seed());
+            return quick.run(request, observer);
+        });
+        assertThat(run(again, "--seeds", "1..5", "--jobs", "1", "--resume", told.group(1)))
+                .isZero();
+        assertThat(made).containsExactly(4L, 5L);
+        assertThat(files("b").get("results.jsonl")).hasLineCount(5);
     }
 
     /**
@@ -467,7 +583,6 @@ class SwarmTest {
             {"--seed", "4", "a swarm takes --seeds, not --seed"},
             {"--budget", "0s", "--budget has to be more than 0"},
             {"--budget", "10", "--budget: "},
-            {"--floor", "runs=3", "--floor is for --gate"},
             {"--gate", "--floor=rums=3", "there is no floor 'rums'"},
             {"--gate", "--floor=runs=101", "cannot be reached: files and --seeds make 100 runs"},
             {"--jobs", "0", "--jobs has to be 1 or more"},

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,6 +235,14 @@ class SwarmWorkersTest {
         assertThat(wrong.run("swarm", file.toString(), "--bind", "here")).isEqualTo(2);
         assertThat(wrong.run("swarm", file.toString(), "--resume", folder.toString()))
                 .isEqualTo(2);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Session late =
+                    new Session().with("BIPLANE_OUT", folder.resolve("alone").toString());
+            String address = "127.0.0.1:" + taken.getLocalPort();
+            assertThat(late.run("swarm", file.toString(), "--bind", address)).isEqualTo(2);
+            assertThat(late.err())
+                    .contains("cannot listen at " + address, "port 0 is any free one");
+        }
         assertThat(wrong.run("worker")).isEqualTo(2);
         assertThat(wrong.run("worker", "--join", "127.0.0.1:0")).isEqualTo(2);
         assertThat(wrong.err().lines().filter(line -> line.startsWith("biplane: ")))

@@ -1,5 +1,6 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.IOException;
@@ -51,10 +52,12 @@ record Corpus(Path path) {
         return entries;
     }
 
-    /** Replaces what it knew of the seeds that were run. */
+    /** Replaces what it knew of the seeds that came to a verdict. */
     void update(List<SwarmRun> runs, String buildId) throws IOException {
         TreeSet<String> ran = new TreeSet<>();
-        runs.forEach(run -> ran.add(run.seed() + "\t" + run.file()));
+        runs.stream()
+                .filter(run -> run.verdict() != SwarmRun.Verdict.RAN_OUT)
+                .forEach(run -> ran.add(run.seed() + "\t" + run.file()));
         List<Entry> entries = new ArrayList<>(read().stream()
                 .filter(entry -> !ran.contains(entry.seed() + "\t" + entry.file()))
                 .toList());
@@ -71,7 +74,7 @@ record Corpus(Path path) {
                 .append(entry.file())
                 .append('\n'));
         if (!text.isEmpty() || Files.exists(path)) {
-            Files.writeString(path, text, StandardCharsets.UTF_8);
+            WholeFile.write(path, text);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,6 +25,7 @@ final class Generations {
 
     private final Orders orders;
     private final Leases leases;
+    private final Set<Integer> own;
     /** By file. */
     private final Map<String, Exploration> explorations = new TreeMap<>();
     /** By number; of those that are learnt from only what is needed no more is gone. */
@@ -33,8 +35,13 @@ final class Generations {
     /** Runs that were learnt from. */
     private int learnt;
 
-    /** The first two generations are open. */
-    Generations(Orders orders, Leases leases) {
+    /**
+     * The first two generations are open.
+     *
+     * @param own runs that draw for themselves whatever was learnt: so they were broken before
+     */
+    Generations(Orders orders, Leases leases, Set<Integer> own) {
+        this.own = own;
         this.orders = orders;
         this.leases = leases;
         orders.files().forEach(file -> explorations.put(file.file(), new Exploration()));
@@ -56,7 +63,9 @@ final class Generations {
             }
             int from = learnt + SIZE;
             for (int later = from; later < Math.min(from + SIZE, orders.count()); later++) {
-                drawsOf.put(later, draw(orders.file(later), orders.seed(later)));
+                if (!own.contains(later)) {
+                    drawsOf.put(later, draw(orders.file(later), orders.seed(later)));
+                }
             }
             leases.open(from + SIZE);
         }

@@ -6,6 +6,7 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.swarm.Floors;
+import io.biplane.testbed.runner.swarm.Swarm;
 
 import picocli.CommandLine.Option;
 
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** How much a swarm tries, and when it has tried enough. */
 final class SwarmFlags {
@@ -21,7 +23,7 @@ final class SwarmFlags {
     private static final String EXAMPLE = "0, such as 10m";
 
     private static final List<String> FLOORS =
-            List.of("runs", "faults", "operations", "served", "canary");
+            List.of("runs", "faults", "sometimes", "operations", "served", "canary");
 
     @Option(
             names = "--seeds",
@@ -93,10 +95,10 @@ final class SwarmFlags {
             names = "--floor",
             paramLabel = "NAME=N",
             description =
-                    "With --gate, what has to be tried at least: runs (default: all), faults that"
-                            + " took effect, of each kind in the files (1), operations acknowledged (1), served:"
+                    "What has to be tried at least; without --gate the budget may end once it is: runs (default: all), faults that"
+                            + " took effect, of each kind in the files (1), sometimes: runs that see each (1), operations acknowledged (1), served:"
                             + " percent of runs in which every load was served after the last fault (100),"
-                            + " canary: whether runs with a planted violation have to fail (1).")
+                            + " canary: whether runs with a planted violation have to fail (1). A word of sometimes or a point of buggify: runs that reach it (0).")
     private Map<String, String> floors = new LinkedHashMap<>();
 
     @Option(
@@ -201,18 +203,19 @@ final class SwarmFlags {
         return BudgetText.nanos("--seed-budget", seedBudget, EXAMPLE);
     }
 
-    /** Empty without {@code --gate}. */
+    /** Empty without {@code --gate} and {@code --floor}. */
     Optional<Floors> floors(int runs) {
-        if (!gate && !floors.isEmpty()) {
-            throw CommandFailure.usage("--floor is for --gate, which is missing");
+        Map<String, Integer> mechanisms = new TreeMap<>();
+        for (String name : floors.keySet()) {
+            if (Swarm.mechanisms().contains(name)) {
+                mechanisms.put(name, (int) floor(name, 0));
+            } else if (!FLOORS.contains(name)) {
+                throw CommandFailure.usage(
+                        "--floor: there is no floor '" + name + "'; there are "
+                                + String.join(", ", FLOORS)
+                                + ", words of sometimes such as snapshot_sent, and points of buggify such as log.cut_early");
+            }
         }
-        floors.keySet().stream()
-                .filter(name -> !FLOORS.contains(name))
-                .findFirst()
-                .ifPresent(name -> {
-                    throw CommandFailure.usage("--floor: there is no floor '" + name
-                            + "'; there are " + String.join(", ", FLOORS));
-                });
         if (floor("runs", runs) > runs) {
             throw CommandFailure.usage("--floor runs=" + floors.get("runs")
                     + " cannot be reached: files and --seeds make " + runs + " runs");
@@ -220,14 +223,20 @@ final class SwarmFlags {
         if (floor("served", 100) > 100) {
             throw CommandFailure.usage("--floor served is a share in percent, at most 100");
         }
-        return gate
+        return gate || !floors.isEmpty()
                 ? Optional.of(new Floors(
                         (int) floor("runs", runs),
-                        (int) floor("faults", 1),
+                        new Floors.Reached(
+                                (int) floor("faults", 1), (int) floor("sometimes", 1), mechanisms),
                         floor("operations", 1),
                         (int) floor("served", 100),
                         floor("canary", 1) > 0))
                 : Optional.empty();
+    }
+
+    /** Whether a budget that ends is no success, whatever was tried until then. */
+    boolean isGate() {
+        return gate;
     }
 
     private long floor(String name, long byDefault) {

@@ -80,6 +80,7 @@ final class SwarmRunner {
         long startedAt = environment.nanos().getAsLong();
         long until = startedAt + flags.budgetNanos();
         Path store = flags.store(environment);
+        Optional<Path> begun = Optional.empty();
         try (Interruption.Polling polling = environment.interruption().poll()) {
             Corpus corpus = Corpus.of(store);
             Plan plan = plan(files, seeds, corpus);
@@ -91,6 +92,7 @@ final class SwarmRunner {
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
             journal.begin(plan.order().id());
+            begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
             SwarmConsole console = new SwarmConsole(environment.out(), options());
@@ -101,29 +103,49 @@ final class SwarmRunner {
                     run -> watch.ended(confirmed(none.file(run), run, folder), journal);
             Leases leases = makeRuns(plan, threads, until, cost, settle);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
+            boolean isLate = flags.isGate() && environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
+            List<String> missed =
+                    new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
+            if (isLate) {
+                missed.add(
+                        "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
+            }
+            // Before the files: what was found is told on a full disk, too.
+            console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId());
             SwarmTimings timings = new SwarmTimings(
                     environment.nanos().getAsLong() - startedAt,
                     cost.work(runs.size()),
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
-            ExitCode code = end(swarm, floors, folder, console, timings.words());
+            ExitCode code = end(swarm, missed, folder, console, timings.words());
             if (swarm.runs().size() == wanted) {
                 journal.end();
             }
             return code;
         } catch (UncheckedIOException unwritable) {
-            throw CommandFailure.of("cannot write results", unwritable.getCause());
+            throw unwritable(store, begun, unwritable.getCause());
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write results", unwritable);
+            throw unwritable(store, begun, unwritable);
         } catch (InvalidScenario drawn) {
             throw new IllegalStateException("the files were checked with these seeds", drawn);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while seeds ran", stopped);
         }
+    }
+
+    /** @param begun the swarm's folder, once it has a journal */
+    private static CommandFailure unwritable(
+            Path store, Optional<Path> begun, IOException failure) {
+        CommandFailure told =
+                CommandFailure.of("cannot write results to " + begun.orElse(store), failure);
+        return begun.map(folder -> CommandFailure.usage(told.getMessage()
+                        + "; what was found is kept: make room, or name another --out, and go on with --resume "
+                        + folder))
+                .orElse(told);
     }
 
     /**
@@ -144,11 +166,20 @@ final class SwarmRunner {
                 : Journal.in(flags.resume().get()).read(order.id());
         Map<String, Integer> numbers = orders.numbers();
         Set<Integer> first = new TreeSet<>();
+        Set<String> otherBuilds = new TreeSet<>();
         for (Corpus.Entry broken : corpus.read()) {
             Integer number = numbers.get(Orders.name(broken.file(), broken.seed()));
             if (number != null) {
                 first.add(number);
+                otherBuilds.add(broken.buildId());
             }
+        }
+        otherBuilds.remove(buildId());
+        if (!otherBuilds.isEmpty()) {
+            tell(
+                    corpus.path() + " has seeds that were broken with another build ("
+                            + String.join(", ", otherBuilds)
+                            + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
         }
         return new Plan(orders, order, first, known);
     }
@@ -159,7 +190,7 @@ final class SwarmRunner {
             throws InterruptedException {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first());
-        Generations generations = new Generations(orders, leases);
+        Generations generations = new Generations(orders, leases, plan.first());
         if (!flags.explores()) {
             leases.open(orders.count());
         }
@@ -208,10 +239,12 @@ final class SwarmRunner {
     }
 
     private void tellSpent(FailureClass failure) {
-        environment
-                .err()
-                .print("biplane: --class-budget " + flags.classBudget()
-                        + " is used up, and no more runs are made: " + failure + "\n");
+        tell("--class-budget " + flags.classBudget() + " is used up, and no more runs are made: "
+                + failure);
+    }
+
+    private void tell(String text) {
+        environment.err().print("biplane: " + text + "\n");
         environment.err().flush();
     }
 
@@ -304,19 +337,13 @@ final class SwarmRunner {
     }
 
     private ExitCode end(
-            Swarm swarm,
-            Optional<Floors> floors,
-            RunFolder folder,
-            SwarmConsole console,
-            String speed)
+            Swarm swarm, List<String> missed, RunFolder folder, SwarmConsole console, String speed)
             throws IOException {
-        List<String> missed = floors.map(some -> some.missed(swarm)).orElse(List.of());
         ExitCode code = code(swarm, missed);
         String verdict = word(code);
         SwarmFiles.write(swarm, verdict, missed, folder.path());
         folder.log(environment.now().get(), verdict + ", " + speed);
         folder.complete(environment.now().get());
-        console.summary(swarm, missed);
         Path page = folder.root().resolve("latest").resolve(SwarmFiles.PAGE);
         console.end(verdict, swarm, Optional.of(page.toString()), speed);
         if (consoleFlags.isAnnotating()) {
@@ -370,13 +397,13 @@ final class SwarmRunner {
         /** By one thread at a time, whoever made the run. */
         synchronized void ended(SwarmRun run, Journal journal) {
             runs.add(run);
+            console.ended(asked.file(run), run);
             try {
                 journal.add(run);
                 SwarmFiles.add(asked.file(run), run, folder.path());
             } catch (IOException unwritable) {
                 throw new UncheckedIOException(unwritable);
             }
-            console.ended(asked.file(run), run);
             console.progress(
                     runs.size(),
                     asked.wanted(),

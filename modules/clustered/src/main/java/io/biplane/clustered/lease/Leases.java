@@ -29,24 +29,25 @@ public final class Leases {
     private final TreeMap<Integer, List<String>> attempts = new TreeMap<>();
     private final BitSet ended = new BitSet();
     private final int count;
-    /** The first run that nobody may have yet. */
+    /** From here on nobody may have runs yet, but those to begin with. */
     private int shutFrom;
 
     /**
-     * Runs 0 to {@code count} - 1, all shut.
+     * Runs 0 to {@code count} - 1, shut but for the first.
      *
-     * @param first those to begin with, once they are open
+     * @param first those to begin with, whatever their numbers
      */
     public Leases(int count, Set<Integer> first) {
         this.count = count;
         open = new TreeSet<>(Comparator.comparing((Integer job) -> !first.contains(job))
                 .thenComparing(Comparator.naturalOrder()));
+        open.addAll(first);
     }
 
     /** Opens the runs below {@code until}, as far as they are not over. */
     public synchronized void open(int until) {
         for (; shutFrom < Math.min(until, count); shutFrom++) {
-            if (!ended.get(shutFrom)) {
+            if (!ended.get(shutFrom) && !leased.containsKey(shutFrom)) {
                 open.add(shutFrom);
             }
         }

@@ -1,6 +1,7 @@
 package io.biplane.clustered.worker;
 
 import io.biplane.clustered.message.Json;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.IOException;
@@ -51,7 +52,16 @@ final class Spool {
     /** Keeps a result. */
     synchronized void add(Place place, SwarmRun run) {
         kept.put(place, run);
-        write(line(place, run), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        try {
+            Files.writeString(
+                    file,
+                    line(place, run),
+                    StandardCharsets.UTF_8,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException unwritable) {
+            throw lost(unwritable);
+        }
     }
 
     /** All that may not have arrived. */
@@ -74,22 +84,18 @@ final class Spool {
     private void rewrite() {
         StringBuilder text = new StringBuilder();
         kept.forEach((place, run) -> text.append(line(place, run)));
-        write(
-                text.toString(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE);
+        try {
+            WholeFile.write(file, text);
+        } catch (IOException unwritable) {
+            throw lost(unwritable);
+        }
     }
 
     private static String line(Place place, SwarmRun run) {
         return place.order() + "\t" + place.job() + "\t" + Json.write(run) + "\n";
     }
 
-    private void write(String text, StandardOpenOption... how) {
-        try {
-            Files.writeString(file, text, StandardCharsets.UTF_8, how);
-        } catch (IOException unwritable) {
-            throw new UncheckedIOException("cannot keep results in " + file, unwritable);
-        }
+    private UncheckedIOException lost(IOException unwritable) {
+        return new UncheckedIOException("cannot keep results in " + file, unwritable);
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.sweep.SweepFiles;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.Sweep;
@@ -66,6 +67,6 @@ public final class SwarmFiles {
     }
 
     private static void file(Path folder, String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve(name), text);
     }
 }

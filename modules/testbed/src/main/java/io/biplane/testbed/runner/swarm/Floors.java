@@ -3,19 +3,60 @@ package io.biplane.testbed.runner.swarm;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How much a swarm has to have tried before it may say that all is well.
  *
  * @param runs that came to a verdict
- * @param faults how often each kind of fault in the files took effect
+ * @param reached what had to happen
  * @param operations that were acknowledged, over all runs
  * @param served percent of the runs with calm after their last fault in which every load was served
  *     again
  * @param canaries whether violations that were planted have to be found
  */
-public record Floors(int runs, int faults, long operations, int served, boolean canaries) {
+public record Floors(int runs, Reached reached, long operations, int served, boolean canaries) {
+    /**
+     * What has to have happened, and how often.
+     *
+     * @param faults how often each kind of fault in the files took effect
+     * @param sometimes in how many runs of its file each {@code sometimes} happened
+     * @param mechanisms in how many runs each was reached, by {@link Swarm#mechanisms}
+     */
+    public record Reached(int faults, int sometimes, Map<String, Integer> mechanisms) {
+        public Reached {
+            mechanisms = Collections.unmodifiableMap(new TreeMap<>(mechanisms));
+        }
+
+        private List<String> missed(Swarm swarm) {
+            List<String> missed = new ArrayList<>();
+            swarm.faults().forEach((verb, count) -> {
+                if (count < faults) {
+                    missed.add("faults: " + verb + " took effect " + count + " times, the floor is "
+                            + faults);
+                }
+            });
+            for (Swarm.Sometimes some : swarm.sometimes()) {
+                int count = some.share().count();
+                if (count < sometimes) {
+                    missed.add("sometimes: " + some.what() + " happened with "
+                            + (count == 0 ? "no seed" : count + " of " + sometimes + " seeds")
+                            + " of " + some.file().path());
+                }
+            }
+            mechanisms.forEach((mechanism, least) -> {
+                if (swarm.reached(mechanism) < least) {
+                    missed.add(mechanism + ": was reached in " + swarm.reached(mechanism)
+                            + " runs, the floor is " + least);
+                }
+            });
+            return missed;
+        }
+    }
+
     /** What the swarm fell short of, in words; empty when of nothing. */
     public List<String> missed(Swarm swarm) {
         List<String> missed = new ArrayList<>();
@@ -23,12 +64,7 @@ public record Floors(int runs, int faults, long operations, int served, boolean 
         if (ended < runs) {
             missed.add("runs: " + ended + " came to a verdict, " + runs + " have to");
         }
-        swarm.faults().forEach((verb, count) -> {
-            if (count < faults) {
-                missed.add("faults: " + verb + " took effect " + count + " times, the floor is "
-                        + faults);
-            }
-        });
+        missed.addAll(reached.missed(swarm));
         long acknowledged = swarm.runs().stream()
                 .mapToLong(run -> run.reach().acknowledged())
                 .sum();
@@ -41,11 +77,18 @@ public record Floors(int runs, int faults, long operations, int served, boolean 
             missed.add("served: every load was served again after the last fault in "
                     + share.count() + " of " + share.total() + " runs, it has to be in " + served
                     + "%");
+        } else if (served > 0 && share.total() == 0) {
+            missed.add("served: no run went on after its last fault; end the faults before the"
+                    + " horizon, by 'for' or 'heal', or give --floor served=0");
         }
-        swarm.sometimes().stream()
-                .filter(some -> some.share().count() == 0)
-                .forEach(some -> missed.add("sometimes: " + some.what()
-                        + " happened with no seed of " + some.file().path()));
+        long unrepeated = swarm.runs().stream()
+                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
+                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
+                .count();
+        if (unrepeated > 0) {
+            missed.add(
+                    "repeated: " + unrepeated + " runs could not be made again by another process");
+        }
         if (canaries) {
             swarm.canaries().stream()
                     .filter(canary -> canary.foundBy().isEmpty())

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -8,10 +9,10 @@ import io.biplane.testbed.runner.sweep.Share;
 import io.biplane.testbed.runner.sweep.Sweep;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -191,37 +192,48 @@ public record Swarm(
     public List<Sometimes> sometimes() {
         List<Sometimes> all = new ArrayList<>();
         for (File file : files) {
-            List<SeedRun> ended = seedRuns(file);
-            for (Coverage coverage : file.header().first().expectations().sometimes()) {
-                wordOf(coverage)
-                        .ifPresent(word -> all.add(new Sometimes(
-                                file,
-                                coverage.label(),
-                                new Share(
-                                        (int) ended.stream()
-                                                .filter(run -> saw(run, word))
-                                                .count(),
-                                        ended.size()))));
-            }
+            List<SwarmRun> ended = runs.stream()
+                    .filter(run -> run.file().equals(file.path()) && run.run().isPresent())
+                    .toList();
+            file.header().scenarios().stream()
+                    .flatMap(variant -> variant.expectations().sometimes().stream())
+                    .distinct()
+                    .forEach(coverage -> all.add(new Sometimes(
+                            file,
+                            coverage.label(),
+                            new Share(
+                                    (int) ended.stream()
+                                            .filter(run -> saw(run, coverage.stateChange()))
+                                            .count(),
+                                    ended.size()))));
         }
         return all;
     }
 
-    /** The word under which a run measures it; {@code event(kind)} may have none. */
-    private static Optional<String> wordOf(Coverage coverage) {
-        for (Coverage.Word word : Coverage.Word.values()) {
-            if (word.stateChange().equals(coverage.stateChange())) {
-                return Optional.of(word.word());
-            }
-        }
-        return Optional.empty();
+    private static boolean saw(SwarmRun run, String stateChange) {
+        return run.reach().changes().kinds().contains(stateChange);
     }
 
-    private static boolean saw(SeedRun run, String word) {
-        return run.variants().stream()
-                .flatMap(variant -> variant.measures().stream())
-                .anyMatch(measure ->
-                        measure.name().equals(word) && measure.value().orElse(0) > 0);
+    /**
+     * In how many runs a mechanism was reached.
+     *
+     * @param mechanism one of {@link #mechanisms}
+     */
+    public long reached(String mechanism) {
+        return runs.stream()
+                .filter(run -> run.reach().buggified().getOrDefault(mechanism, 0L) > 0
+                        || Arrays.stream(Coverage.Word.values())
+                                .anyMatch(word -> word.word().equals(mechanism)
+                                        && saw(run, word.stateChange())))
+                .count();
+    }
+
+    /** The words of {@code sometimes}, and the points of {@code buggify}. */
+    public static List<String> mechanisms() {
+        return Stream.concat(
+                        Arrays.stream(Coverage.Word.values()).map(Coverage.Word::word),
+                        Arrays.stream(BuggifyPoint.values()).map(BuggifyPoint::word))
+                .toList();
     }
 
     private List<SeedRun> seedRuns(File file) {
