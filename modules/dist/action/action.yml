@@ -15,7 +15,10 @@ inputs:
     description: Seeds that have to be tried with each file at least, beside those of the corpus
     default: "20"
   corpus:
-    description: File of seeds that were broken once, kept in the repository; written anew. None by default
+    description: File of seeds that were broken once, kept in the repository; new ones are added. None by default
+    default: ""
+  floors:
+    description: What else has to be tried, or need not, as NAME=N of 'biplane swarm --floor', separated by spaces
     default: ""
   fail-on:
     description: "What fails the step: inconclusive (or worse), broken (or worse), never"
@@ -50,4 +53,5 @@ runs:
         BUDGET: ${{ inputs.budget }}
         SEEDS_MIN: ${{ inputs.seeds-min }}
         CORPUS: ${{ inputs.corpus }}
+        FLOORS: ${{ inputs.floors }}
         FAIL_ON: ${{ inputs.fail-on }}

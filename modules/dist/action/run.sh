@@ -27,7 +27,7 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     known=$(cut -f 1 "$CORPUS" | sort -nu | paste -s -d , -)
 fi
 
-floor=
+floors=--gate
 case $MODE in
     gate)
         # The same tree gives the same seeds, so that a second try is no second chance.
@@ -43,10 +43,19 @@ case $MODE in
         size=$((SEEDS_MIN > 1000 ? SEEDS_MIN : 1000))
         first=$(($(date -u +%s) / 86400 * size))
         seeds=$first..$((first + size - 1))
-        floor=--floor=runs=$((SEEDS_MIN * $#))
+        # The end of the budget is how a night ends, so it has floors and is no gate.
+        count=$(printf '%s\n' "$known" | awk -F , '{ print NF }')
+        floors=--floor=runs=$(((SEEDS_MIN + count) * $#))
         ;;
-    replay) seeds= ;;
+    replay)
+        # A few seeds have a part of the faults.
+        seeds=
+        floors="--gate --floor=faults=0 --floor=sometimes=0 --floor=served=0"
+        ;;
 esac
+for floor in $FLOORS; do
+    floors="$floors --floor=$floor"
+done
 seeds=$known${known:+${seeds:+,}}$seeds
 
 output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
@@ -61,7 +70,7 @@ fi
 # The corpus is of seeds, so each has to make its run alone.
 code=$store/code
 {
-    GITHUB_STEP_SUMMARY=$store/more.md "$biplane" swarm "$@" --seeds "$seeds" --no-explore --gate $floor --budget "$BUDGET" \
+    GITHUB_STEP_SUMMARY=$store/more.md "$biplane" swarm "$@" --seeds "$seeds" --no-explore $floors --budget "$BUDGET" \
         --annotate github --color never --out "$store" 2>&1 && echo 0 >"$code" || echo $? >"$code"
 } | tee "$store/log.txt"
 code=$(cat "$code")
@@ -86,9 +95,10 @@ output seeds-run "$ran"
 output failing "$failing"
 output replay "$replay"
 
-# Without permission to write there it is lost, and nothing else.
+# A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
-    mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/swarm-corpus.tsv" "$CORPUS" ||
+    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '!seen[$1 FS $3]++' >"$store/all.tsv"
+    mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi
 

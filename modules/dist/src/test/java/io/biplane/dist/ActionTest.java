@@ -134,7 +134,8 @@ class ActionTest {
                         after * 1000 + ".." + (after * 1000 + 999));
         assertThat(asked())
                 .startsWith("swarm", "scenarios/a.yaml", "scenarios/b.yaml")
-                .contains("--gate", "--floor=runs=60")
+                .contains("--floor=runs=60")
+                .doesNotContain("--gate")
                 .containsSubsequence("--budget", "1h", "--annotate", "github");
     }
 
@@ -151,6 +152,9 @@ class ActionTest {
         assertThat(seeds()).isEqualTo("4,7");
         run(0, "corpus", "seeds.tsv");
         assertThat(seeds()).matches("4,7,\\d+\\.\\.\\d+");
+        run(0, "mode", "nightly", "corpus", "seeds.tsv", "floors", "served=0 drained=2");
+        assertThat(asked())
+                .containsSubsequence("--floor=runs=44", "--floor=served=0", "--floor=drained=2");
     }
 
     /** Rows: what fails the step. Columns: how a swarm ends. */
@@ -238,5 +242,21 @@ class ActionTest {
                 .contains(
                         "### Biplane: broken",
                         "    biplane replay scenarios/a.yaml --seed " + seed);
+
+        // Mended, and with a fault that never comes: one seed need not have them all.
+        Files.writeString(
+                action.workspace().resolve("scenarios/a.yaml"),
+                BROKEN.replace(
+                                "overall: { kv.max: < 1us }",
+                                "always: [no_lost_writes(kv)]\n  sometimes: [drained]")
+                        .replace("expect:", "  - { when: drained(n1), pause: n2 }\nexpect:"));
+        Action.Ended mended = action.run(
+                Map.of("scenarios", "scenarios/a.yaml", "mode", "replay", "corpus", "kept/seeds"),
+                Map.of("BIPLANE", archive.root().resolve("biplane").toString()));
+        assertThat(mended.code()).as(mended.log()).isZero();
+        assertThat(action.workspace().resolve("kept/seeds"))
+                .content()
+                .startsWith(seed + "\t")
+                .hasLineCount(1);
     }
 }
