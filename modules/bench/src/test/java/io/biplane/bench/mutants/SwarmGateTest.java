@@ -13,9 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The swarm gate of this project's own build: the two scenarios that look for any bug hold without
- * one, every kind of their faults takes effect, and the canaries are found. A number of seeds and
- * no budget, so that a slow machine comes to the same verdict.
+ * The swarm gate of this project's own build: the three scenarios that look for any bug hold
+ * without one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the
+ * journal are made, leases move, a node drains, a version is finalized, and the canaries are found.
+ * A number of seeds and no budget, so that a slow machine comes to the same verdict.
  *
  * <p>Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
  * replicas of an ended process remembered.
@@ -31,15 +32,22 @@ class SwarmGateTest {
                                 "swarm",
                                 "../../scenarios/faults/standard.yaml",
                                 "src/main/resources/dense.yaml",
-                                "--seeds=1..10",
+                                "src/main/resources/mixed.yaml",
+                                "--seeds=1..7",
                                 "--gate",
+                                "--floor=snapshot_sent=1",
+                                "--floor=log.cut_early=1",
+                                "--floor=journal.snapshot_early=1",
+                                "--floor=lease_transferred=1",
+                                "--floor=drained=1",
+                                "--floor=version_finalized=1",
                                 "--repeat=0",
                                 "--out=" + folder.resolve("store")))
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile())
                 .start()
                 .waitFor();
-        assertThat(Files.readString(printed)).contains("HELD  20 of 20 runs");
+        assertThat(Files.readString(printed)).contains("HELD  21 of 21 runs");
         assertThat(code).isZero();
         assertThat(folder.resolve("store/latest/summary.html"))
                 .content()
