@@ -70,6 +70,8 @@
     <!-- Most classes of tests are over before the second compiler has earned its time (docs/decisions/0106). -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.compilers.both>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</tests.compilers.both>
+    <!-- Set by the profile "large-pages". -->
+    <tests.pages/>
     <!-- The compiler's warnings end the build (docs/decisions/0135). -->
     <warnings.fail>true</warnings.fail>
     <!-- Set by the profile "coverage". -->
@@ -110,7 +112,7 @@
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
@@ -145,7 +147,7 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} -Xmx3g -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} -Xmx3g -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <groups>${surefire.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
@@ -222,6 +224,12 @@
   </build>
 
   <profiles>
+    <!-- A simulation waits for memory (docs/decisions/0313). Later Javas warn where large pages are off. -->
+    <profile>
+      <id>large-pages</id>
+      <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
+      <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
+    </profile>
     <profile>
       <id>nightly</id>
       <properties>

@@ -3,16 +3,14 @@ package io.biplane.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+
+import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** Dependencies run one way: pure data, pure core, actor shell, wiring. */
-@AnalyzeClasses(packages = "io.biplane", importOptions = ImportOption.DoNotIncludeTests.class)
 class DependencyRulesTest {
     /** Bottom first; a module may use those before it only. */
     private static final List<String> LAYERS = List.of(
@@ -36,84 +34,107 @@ class DependencyRulesTest {
             "cli",
             "bench");
 
-    @ArchTest
-    static final ArchRule modules_use_only_those_below_them = layers();
+    @Test
+    void modules_use_only_those_below_them() {
+        layers().check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule pure_modules_know_no_actors = noClasses()
-            .that()
-            .resideInAnyPackage(
-                    "io.biplane.base..",
-                    "io.biplane.raft..",
-                    "io.biplane.checker..",
-                    "io.biplane.settings..",
-                    "io.biplane.scenario..",
-                    "io.biplane.sql..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("akka..", "scala..", "io.biplane.kernel..", "net.openhft..");
+    @Test
+    void pure_modules_know_no_actors() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.biplane.base..",
+                        "io.biplane.raft..",
+                        "io.biplane.checker..",
+                        "io.biplane.settings..",
+                        "io.biplane.scenario..",
+                        "io.biplane.sql..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("akka..", "scala..", "io.biplane.kernel..", "net.openhft..")
+                .check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule raft_and_checker_stand_alone = noClasses()
-            .that()
-            .resideInAnyPackage("io.biplane.base..", "io.biplane.raft..", "io.biplane.checker..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.biplane.settings..", "io.biplane.sql..");
+    @Test
+    void raft_and_checker_stand_alone() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.biplane.base..", "io.biplane.raft..", "io.biplane.checker..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.biplane.settings..", "io.biplane.sql..")
+                .check(MainClasses.ALL);
+    }
 
     /**
      * The wall between the planes: what serves SQL reaches ranges by the protocol of the kv-server
      * alone.
      */
-    @ArchTest
-    static final ArchRule the_data_plane_knows_no_server_of_ranges = noClasses()
-            .that()
-            .resideInAnyPackage("io.biplane.kv..", "io.biplane.sql..", "io.biplane.sqlserver..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.biplane.kvserver..",
-                    "io.biplane.raft..",
-                    "io.biplane.storage..",
-                    "io.biplane.node..");
+    @Test
+    void the_data_plane_knows_no_server_of_ranges() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.biplane.kv..", "io.biplane.sql..", "io.biplane.sqlserver..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "io.biplane.kvserver..",
+                        "io.biplane.raft..",
+                        "io.biplane.storage..",
+                        "io.biplane.node..")
+                .check(MainClasses.ALL);
+    }
 
     /**
      * The language is bound to a model; who runs it is not its concern. It needs no database to say
      * that a file is wrong.
      */
-    @ArchTest
-    static final ArchRule the_language_knows_nothing_it_describes = noClasses()
-            .that()
-            .resideInAPackage("io.biplane.scenario..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.biplane.sql..", "io.biplane.raft..", "io.biplane.checker..");
+    @Test
+    void the_language_knows_nothing_it_describes() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.biplane.scenario..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.biplane.sql..", "io.biplane.raft..", "io.biplane.checker..")
+                .check(MainClasses.ALL);
+    }
 
     /**
      * The runner executes a parsed file: all that names one is in its packages, and what it is made
      * of knows neither file nor runner. So a plain program has clusters, loads, faults, causes and
      * results without them.
      */
-    @ArchTest
-    static final ArchRule the_test_bed_needs_no_scenario = noClasses()
-            .that()
-            .resideInAPackage("io.biplane.testbed..")
-            .and()
-            .resideOutsideOfPackage("io.biplane.testbed.runner..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.biplane.scenario..", "io.biplane.testbed.runner..");
+    @Test
+    void the_test_bed_needs_no_scenario() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.biplane.testbed..")
+                .and()
+                .resideOutsideOfPackage("io.biplane.testbed.runner..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.biplane.scenario..", "io.biplane.testbed.runner..")
+                .check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule kernel_knows_no_database = noClasses()
-            .that()
-            .resideInAPackage("io.biplane.kernel..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.biplane.raft..", "io.biplane.sql..", "akka.persistence..");
+    @Test
+    void kernel_knows_no_database() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.biplane.kernel..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.biplane.raft..", "io.biplane.sql..", "akka.persistence..")
+                .check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule packages_have_no_cycles = cyclesPerModule();
+    @Test
+    void packages_have_no_cycles() {
+        cyclesPerModule().check(MainClasses.ALL);
+    }
 
     private static ArchRule layers() {
         ArchRule all = null;

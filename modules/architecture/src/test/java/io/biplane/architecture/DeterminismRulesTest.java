@@ -7,10 +7,9 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+
+import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
@@ -18,7 +17,6 @@ import java.util.List;
  * Same build, scenario and seed give the same digest: what could break that is banned, with its
  * replacement.
  */
-@AnalyzeClasses(packages = "io.biplane", importOptions = ImportOption.DoNotIncludeTests.class)
 class DeterminismRulesTest {
     /**
      * Outside: the kernel owns time and threads; the command line, the benchmarks and the run
@@ -43,66 +41,81 @@ class DeterminismRulesTest {
             "classes that run inside the simulation",
             type -> OUTSIDE_THE_SIMULATION.stream().noneMatch(type.getName()::startsWith));
 
-    @ArchTest
-    static final ArchRule time_comes_from_host_services = ban(
-            "java.lang.System.nanoTime",
-            "java.lang.System.currentTimeMillis",
-            "java.time.Instant.now",
-            "java.time.LocalDateTime.now",
-            "java.time.ZonedDateTime.now",
-            "java.time.Clock.systemUTC",
-            "java.time.Clock.systemDefaultZone",
-            "java.lang.Thread.sleep");
+    @Test
+    void time_comes_from_host_services() {
+        ban(
+                        "java.lang.System.nanoTime",
+                        "java.lang.System.currentTimeMillis",
+                        "java.time.Instant.now",
+                        "java.time.LocalDateTime.now",
+                        "java.time.ZonedDateTime.now",
+                        "java.time.Clock.systemUTC",
+                        "java.time.Clock.systemDefaultZone",
+                        "java.lang.Thread.sleep")
+                .check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule chance_comes_from_named_streams = ban(
-            "java.lang.Math.random",
-            "java.util.UUID.randomUUID",
-            "java.util.Collections.shuffle",
-            "java.util.concurrent.ThreadLocalRandom.current",
-            "java.lang.System.identityHashCode",
-            "java.util.Random.<init>",
-            "java.security.SecureRandom.<init>");
+    @Test
+    void chance_comes_from_named_streams() {
+        ban(
+                        "java.lang.Math.random",
+                        "java.util.UUID.randomUUID",
+                        "java.util.Collections.shuffle",
+                        "java.util.concurrent.ThreadLocalRandom.current",
+                        "java.lang.System.identityHashCode",
+                        "java.util.Random.<init>",
+                        "java.security.SecureRandom.<init>")
+                .check(MainClasses.ALL);
+    }
 
-    @ArchTest
-    static final ArchRule nothing_depends_on_the_machine = ban(
-            "java.lang.Runtime.availableProcessors",
-            "java.lang.System.getenv",
-            "java.util.concurrent.Executors.newFixedThreadPool",
-            "java.util.concurrent.CompletableFuture.runAsync",
-            "java.util.concurrent.CompletableFuture.supplyAsync",
-            "java.util.concurrent.CompletableFuture.thenApplyAsync",
-            "java.lang.Thread.<init>",
-            "java.util.Collection.parallelStream");
+    @Test
+    void nothing_depends_on_the_machine() {
+        ban(
+                        "java.lang.Runtime.availableProcessors",
+                        "java.lang.System.getenv",
+                        "java.util.concurrent.Executors.newFixedThreadPool",
+                        "java.util.concurrent.CompletableFuture.runAsync",
+                        "java.util.concurrent.CompletableFuture.supplyAsync",
+                        "java.util.concurrent.CompletableFuture.thenApplyAsync",
+                        "java.lang.Thread.<init>",
+                        "java.util.Collection.parallelStream")
+                .check(MainClasses.ALL);
+    }
 
     /**
      * {@code Map.of} and friends change order between runs: use LinkedHashMap, TreeMap, EnumMap or
      * List.
      */
-    @ArchTest
-    static final ArchRule no_collection_without_an_order = ban(
-            "java.util.Map.of",
-            "java.util.Map.ofEntries",
-            "java.util.Map.copyOf",
-            "java.util.Set.of",
-            "java.util.Set.copyOf",
-            "java.util.stream.Collectors.toSet",
-            "java.util.stream.Collectors.toMap",
-            "java.util.stream.Collectors.toUnmodifiableSet",
-            "java.util.stream.Collectors.toUnmodifiableMap",
-            "java.util.stream.Collectors.groupingBy/1",
-            "java.util.stream.Collectors.groupingBy/2",
-            "java.util.HashMap.<init>",
-            "java.util.HashSet.<init>");
+    @Test
+    void no_collection_without_an_order() {
+        ban(
+                        "java.util.Map.of",
+                        "java.util.Map.ofEntries",
+                        "java.util.Map.copyOf",
+                        "java.util.Set.of",
+                        "java.util.Set.copyOf",
+                        "java.util.stream.Collectors.toSet",
+                        "java.util.stream.Collectors.toMap",
+                        "java.util.stream.Collectors.toUnmodifiableSet",
+                        "java.util.stream.Collectors.toUnmodifiableMap",
+                        "java.util.stream.Collectors.groupingBy/1",
+                        "java.util.stream.Collectors.groupingBy/2",
+                        "java.util.HashMap.<init>",
+                        "java.util.HashSet.<init>")
+                .check(MainClasses.ALL);
+    }
 
     /** StrictMath gives the same bits on every machine. */
-    @ArchTest
-    static final ArchRule floating_point_is_strict = ban(
-            "java.lang.Math.sin",
-            "java.lang.Math.cos",
-            "java.lang.Math.exp",
-            "java.lang.Math.log",
-            "java.lang.Math.pow");
+    @Test
+    void floating_point_is_strict() {
+        ban(
+                        "java.lang.Math.sin",
+                        "java.lang.Math.cos",
+                        "java.lang.Math.exp",
+                        "java.lang.Math.log",
+                        "java.lang.Math.pow")
+                .check(MainClasses.ALL);
+    }
 
     private static ArchRule ban(String... targets) {
         List<String> banned = List.of(targets);
