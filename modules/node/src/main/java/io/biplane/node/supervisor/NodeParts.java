@@ -250,9 +250,9 @@ final class NodeParts {
 
     /** Has the node work by a version once it is durable. */
     private void raise(ClusterVersion to, Runnable durable) {
+        services.measured(new VersionStored(to));
         memory.raise(to, outcome -> {
             if (outcome == Disk.SyncOutcome.SYNCED) {
-                services.measured(new VersionStored(to));
                 if (!kv.views().version().current().isAtLeast(to)) {
                     kv.views().version().set(to);
                 }

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 /**
  * Watches that nothing of a version is written or sent before that version is active: a form of
  * records, a kind of lease, a message. Until then an older binary may meet it. A version counts as
- * active from when the first node's disk has it. Since when each thing exists stands here a second
- * time, so that a mistake in the product's gates is not repeated. Source:
+ * active from when the first node writes it to its disk. Since when each thing exists stands here a
+ * second time, so that a mistake in the product's gates is not repeated. Source:
  * docs/reference/operations.md §4.
  */
 final class VersionGates {
     private static final ClusterVersion COMPACT_RECORDS = new ClusterVersion(24, 1);
     private static final ClusterVersion LEADER_LEASES = new ClusterVersion(25, 2);
 
-    /** The highest that any node's disk has had. */
+    /** The highest that any node has written. */
     private ClusterVersion active;
     /** The first break; empty while there is none. */
     private Optional<String> broken = Optional.empty();
