@@ -27,6 +27,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -112,7 +114,8 @@ public final class BlameCommand implements Callable<Integer> {
             Path picture = picture(failing);
             String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
-            Blaming.Found found = new Blaming(environment, judge).run(failing, variant, means);
+            Blaming.Found found =
+                    new Blaming(environment, judge).run(failing, named(failing), variant, means);
             Files.writeString(picture, draw(found.blame()), StandardCharsets.UTF_8);
             print(found.blame(), picture);
             return (environment.interruption().isRequested()
@@ -124,6 +127,16 @@ public final class BlameCommand implements Callable<Integer> {
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot write the picture", unwritable);
         }
+    }
+
+    /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
+    private String named(Failing failing) {
+        List<String> words = new ArrayList<>(List.of(target.toString()));
+        if (!Files.isDirectory(target)) {
+            words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
+            words.addAll(scenarioFlags.again());
+        }
+        return String.join(" ", words);
     }
 
     private Blaming.Means means() {

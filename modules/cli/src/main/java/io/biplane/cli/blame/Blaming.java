@@ -51,9 +51,10 @@ final class Blaming {
     /**
      * Does it all.
      *
+     * @param named what names the run behind {@code biplane replay}
      * @throws CommandFailure when there is no failure, or no time to try a single future
      */
-    Found run(Failing failing, Optional<String> variant, Means means)
+    Found run(Failing failing, String named, Optional<String> variant, Means means)
             throws InvalidScenario, IOException {
         long startedAt = environment.nanos().getAsLong();
         say("looking for the failure of " + failing.file().file() + " with seed "
@@ -104,7 +105,7 @@ final class Blaming {
                         bisection.moments(),
                         bisection.turn(),
                         around,
-                        replay(failing, bisection.turn())),
+                        replay(named, bisection.turn())),
                 !over.getAsBoolean());
     }
 
@@ -125,12 +126,11 @@ final class Blaming {
                 .orElse(baseline.scenario());
     }
 
-    private static String replay(Failing failing, Bisection.Turn turn) {
+    private static String replay(String named, Bisection.Turn turn) {
         return String.format(
                 Locale.ROOT,
-                "biplane replay %s --seed %d --step --from %.3fs --until %.3fs",
-                failing.file().file(),
-                failing.file().seed(),
+                "biplane replay %s --step --from %.3fs --until %.3fs",
+                named,
                 turn.before().atNanos() / 1e9,
                 turn.after().atNanos() / 1e9);
     }

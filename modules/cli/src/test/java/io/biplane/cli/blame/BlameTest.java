@@ -87,6 +87,8 @@ class BlameTest {
                 "1",
                 "--jobs",
                 "1",
+                "--set",
+                "horizon=9s",
                 "--budget",
                 "200s",
                 "--format",
@@ -96,7 +98,8 @@ class BlameTest {
         assertThat(code).as(session.out() + session.err()).isEqualTo(3);
         assertThat(session.out())
                 .startsWith("{\n")
-                .contains("\"failure\" : \"kv.unavailable < 2s\"", "\"tried\" : 1");
+                .contains("\"failure\" : \"kv.unavailable < 2s\"", "\"tried\" : 1")
+                .contains(" --seed 10 --set horizon=9s --step ");
     }
 
     /** A run's folder has the pause as it was drawn; while the file is there, it is drawn anew. */
@@ -109,6 +112,16 @@ class BlameTest {
         assertThat(fromTheBeginning(store)).matches("[0-3] of 4");
         Files.writeString(file, STILL.replace("rate: 10", "rate: 11"));
         assertThat(fromTheBeginning(store)).isEqualTo("4 of 4");
+
+        Path kept = store.resolve("latest/scenario.yaml");
+        Files.writeString(kept, Files.readString(kept).replace("rate: 10", "rate: 11"));
+        assertRefused(
+                5,
+                "takes another course",
+                "blame",
+                "" + store.resolve("latest"),
+                "--out",
+                "" + folder.resolve("past.svg"));
     }
 
     /** How many futures fail that begin with the run. */
@@ -124,6 +137,8 @@ class BlameTest {
                 "--out",
                 folder.resolve("past.svg").toString());
         assertThat(code).as(session.err()).isZero();
+        assertThat(session.out())
+                .contains("biplane replay " + store.resolve("latest") + " --step ");
         return session.out().replaceAll("(?s).*\\n +0\\.000s +(\\d of \\d).*", "$1");
     }
 
