@@ -7,6 +7,8 @@ import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.LeaseKind;
+import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.NodeState;
@@ -16,7 +18,9 @@ import io.biplane.testbed.runner.api.RunObserver;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /** Watches one run, and tells which ranges changed hands over the failure, and when. */
@@ -30,7 +34,9 @@ final class FailoverRun implements RunObserver {
     private final long seed;
     /** The leases that the node had when it failed. */
     private final Map<RangeId, LeaseKind> leases = new TreeMap<>();
-    /** What has happened to each of those ranges, in nanoseconds since the failure. */
+    /** The ranges of the virtual cluster: its load and its servers ask them all. */
+    private final Set<RangeId> asked = new TreeSet<>();
+    /** What has happened to each range of the node, in nanoseconds since the failure. */
     private final Map<RangeId, Map<Moment, Long>> moments = new TreeMap<>();
     /** When stores withdrew their support for the node, by their hosts. */
     private final Map<String, Long> withdrawals = new TreeMap<>();
@@ -53,6 +59,7 @@ final class FailoverRun implements RunObserver {
                         lease.getValue(),
                         seed,
                         lease.getKey().toString(),
+                        asked.contains(lease.getKey()),
                         moments.getOrDefault(lease.getKey(), Map.of())))
                 .toList();
     }
@@ -76,6 +83,13 @@ final class FailoverRun implements RunObserver {
             }
         });
         simulation.trace().onMeasurement(this::onMeasurement);
+        simulation.trace().onDelivery(List.of(KvServerProtocol.ReplicaAvailable.class), event -> {
+            if (event instanceof TraceEvent.Delivery delivery
+                    && delivery.message() instanceof KvServerProtocol.ReplicaAvailable replica
+                    && Keyspace.TENANTS.contains(replica.descriptor().span().start())) {
+                asked.add(replica.descriptor().id());
+            }
+        });
     }
 
     @Override

@@ -47,10 +47,11 @@ final class FailoverTable {
     }
 
     private static Optional<String> whyOutside(Failure failure, Takeover takeover, Moment moment) {
-        if (!failure.whyOutside().isEmpty()) {
+        Long nanos = takeover.nanos().get(moment);
+        // Only a stuck store keeps its ranges for good.
+        if (!failure.whyOutside().isEmpty() && (nanos != null || failure == Failure.STUCK_ACTOR)) {
             return Optional.of(failure.whyOutside());
         }
-        Long nanos = takeover.nanos().get(moment);
         boolean isByElection = (moment == Moment.ELECTED || moment == Moment.TAKEN)
                 && takeover.nanos().containsKey(Moment.ELECTED);
         if (nanos == null || !isByElection) {

@@ -57,9 +57,12 @@ enum Failure {
         return whyOutside;
     }
 
-    /** Time simulated at most: beyond a second election, or the end of a stalled process. */
+    /**
+     * Time simulated at most: beyond the end of a stalled process, a second election where no lease
+     * is expected to go, else the published peaks.
+     */
     private String horizon() {
-        return this == DISK_STALL ? "32s" : "14s";
+        return this == DISK_STALL ? "32s" : this == STUCK_ACTOR ? "14s" : "22s";
     }
 
     /** The scenario: the node fails {@link FailoverRun#FAILS_AT_NANOS} after its beginning. */

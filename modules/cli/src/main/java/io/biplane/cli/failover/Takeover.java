@@ -9,22 +9,24 @@ import java.util.Map;
  *
  * @param kind of the lease
  * @param range such as {@code r7}
+ * @param isAsked whether requests come to it for certain: it is a virtual cluster's
  * @param nanos since the failure, of each moment that it had
  */
-record Takeover(LeaseKind kind, long seed, String range, Map<Moment, Long> nanos) {
+record Takeover(LeaseKind kind, long seed, String range, boolean isAsked, Map<Moment, Long> nanos) {
     Takeover {
         nanos = Map.copyOf(nanos);
     }
 
     /**
-     * Whether the moment came when it is published to; of those left out, only the lease has to.
+     * Whether the moment came when it is published to; the lease has to, and the first request
+     * where one is asked.
      */
     boolean isAsPublished(Moment moment) {
         return nanos.containsKey(moment)
                 ? Published.of(moment, kind)
                         .map(published -> published.holds(nanos.get(moment)))
                         .orElse(true)
-                : moment != Moment.TAKEN;
+                : moment != Moment.TAKEN && !(moment == Moment.SERVED && isAsked);
     }
 
     /** Where the phases of a failover end. */
