@@ -225,6 +225,16 @@ class SwarmTest {
                 .as(same.out() + same.err())
                 .isZero();
         assertThat(same.out()).containsPattern("same in another process +2 of 2");
+        // The budget ends the search with its third run, and has time left for the repetition.
+        long[] now = {0};
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session late = session("c").with(() -> now[0]).with((request, observer) -> {
+            now[0] += 10_000_000_000L;
+            return real.run(request, observer);
+        });
+        assertThat(late.run("swarm", file.toString(), "--repeat=2", "--jobs=1", "--budget=1m"))
+                .isZero();
+        assertThat(late.out()).containsPattern("same in another process +1 of 1");
         assertThat(files("a")).doesNotContainKey("repeated/output.txt");
 
         Files.writeString(
@@ -459,6 +469,24 @@ class SwarmTest {
         Session unserved = session("b");
         assertThat(run(unserved, "--seeds", "1", "--gate", "--floor=canary=0")).isEqualTo(3);
         assertThat(unserved.out()).contains("after the last fault in 0 of 1 runs");
+    }
+
+    @Test
+    void a_failure_whose_report_has_no_room_is_told_all_the_same() throws Exception {
+        scenario("1ms");
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session session = session("a").with((request, observer) -> {
+            try {
+                Files.createFile(folder.resolve("a/current/failures"));
+            } catch (IOException unexpected) {
+                throw new UncheckedIOException(unexpected);
+            }
+            return real.run(request, observer);
+        });
+        assertThat(run(session, "--seeds", "2")).isEqualTo(1);
+        assertThat(session.out())
+                .contains("seed 2  kv.unavailable < 1ms  (not run in a fresh process)");
+        assertThat(session.err()).contains("no report of seed 2 in ");
     }
 
     @Test

@@ -178,6 +178,22 @@ final class SwarmFlags {
                 .orElse(Long.MAX_VALUE / 4);
     }
 
+    /**
+     * The end of the budget, in which no run begins and some are made again: a fresh process takes
+     * three times as long for one. A gate has none, as it needs all its runs.
+     */
+    long reservedNanos() {
+        return gate || budget.isEmpty() || repeatEvery() == 0
+                ? 0
+                : budgetNanos() / (repeatEvery() + 3L) * 3;
+    }
+
+    /** Refuses now what would be found wrong only when all is over. */
+    void check() {
+        repeatEvery();
+        classBudget();
+    }
+
     /** Runs that may be broken in one way; without a budget all. */
     int classBudget() {
         int runs = classBudget.orElse(Integer.MAX_VALUE);

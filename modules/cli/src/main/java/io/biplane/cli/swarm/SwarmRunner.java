@@ -74,9 +74,7 @@ final class SwarmRunner {
         int wanted = files.size() * seeds.seeds().size();
         Optional<Floors> floors = flags.floors(wanted);
         int threads = flags.jobs(wanted);
-        // A wrong one is told before anything runs, not when all is over.
-        flags.repeatEvery();
-        flags.classBudget();
+        flags.check();
         long startedAt = environment.nanos().getAsLong();
         long until = startedAt + flags.budgetNanos();
         Path store = flags.store(environment);
@@ -101,17 +99,12 @@ final class SwarmRunner {
             Watch watch = new Watch(none, folder, console, startedAt);
             Consumer<SwarmRun> settle =
                     run -> watch.ended(confirmed(none.file(run), run, folder), journal);
-            Leases leases = makeRuns(plan, threads, until, cost, settle);
+            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, settle);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
-            boolean isLate = flags.isGate() && environment.nanos().getAsLong() > until;
+            boolean isLate = environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
-            List<String> missed =
-                    new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
-            if (isLate) {
-                missed.add(
-                        "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
-            }
+            List<String> missed = missed(swarm, floors, isLate);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId());
@@ -135,6 +128,24 @@ final class SwarmRunner {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while seeds ran", stopped);
         }
+    }
+
+    /** @param isLate whether the budget has ended */
+    private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate) {
+        List<String> missed =
+                new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
+        long unrepeated = swarm.runs().stream()
+                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
+                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
+                .count();
+        if (flags.isGate() && isLate) {
+            missed.add(
+                    "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
+        } else if (flags.isGate() && unrepeated > 0) {
+            missed.add(
+                    "repeated: " + unrepeated + " runs could not be made again by another process");
+        }
+        return missed;
     }
 
     /** @param begun the swarm's folder, once it has a journal */
@@ -332,7 +343,9 @@ final class SwarmRunner {
             return run.confirmed(new FreshProcess(environment.interruption()::isRequested)
                     .confirm(run.run().orElseThrow(), arguments, own));
         } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            // What was found is told all the same, on a full disk above all.
+            tell("no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
+            return run.confirmed(SwarmRun.Confirmation.MISSING);
         }
     }
 

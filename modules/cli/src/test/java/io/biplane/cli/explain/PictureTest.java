@@ -31,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The picture of space and time that {@code explain} draws, one for each kind of failure. */
 class PictureTest {
@@ -257,6 +259,13 @@ class PictureTest {
         String range = picture(REAL, run, "--follow", "range=main.kv/1");
         String client = picture(REAL, run, "--follow", "client=kv-2");
         String operation = picture(REAL, run, "--follow", "op=21");
-        check("followed", String.join("----\n", range, client, operation));
+        // A transaction's name is had as the refusal of a wrong one says.
+        Session steps = session(REAL);
+        assertThat(steps.run("replay", run, "--step", "--from", "1.5s", "--until", "1.7s"))
+                .isZero();
+        Matcher sent = Pattern.compile("txn=(txn-[0-9.]+), .*/session-").matcher(steps.out());
+        assertThat(sent.find()).isTrue();
+        String transaction = picture(REAL, run, "--follow", "txn=" + sent.group(1));
+        check("followed", String.join("----\n", range, client, operation, transaction));
     }
 }

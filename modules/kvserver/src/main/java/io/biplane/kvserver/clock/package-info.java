@@ -17,8 +17,8 @@
  * <p>A new process begins above what the one before it may have stamped: past the persisted bound
  * if there is one, else one max offset after its start; docs/decisions/0029.
  *
- * <p>Left out: {@code server.clock.forward_jump_check.enabled}; round-trip averages; pings when a
- * connection is made, apart from those at the start of a process.
+ * <p>Left out: round-trip averages; pings when a connection is made, apart from those at the start
+ * of a process.
  *
  * <p>Invariants: peers are walked in order of their ids; nothing of a peer that does not answer
  * counts.

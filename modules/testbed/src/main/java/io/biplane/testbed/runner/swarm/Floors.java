@@ -81,14 +81,6 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             missed.add("served: no run went on after its last fault; end the faults before the"
                     + " horizon, by 'for' or 'heal', or give --floor served=0");
         }
-        long unrepeated = swarm.runs().stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
-                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
-                .count();
-        if (unrepeated > 0) {
-            missed.add(
-                    "repeated: " + unrepeated + " runs could not be made again by another process");
-        }
         if (canaries) {
             swarm.canaries().stream()
                     .filter(canary -> canary.foundBy().isEmpty())
