@@ -46,6 +46,7 @@ public final class CauseLog implements RunObserver, CauseListener {
     private final List<Ended> operations = new ArrayList<>();
     private final Map<String, FaultWindow> steps = new TreeMap<>();
     private final Map<String, String> rangeNames = new TreeMap<>();
+    private final Listener listener = new Listener();
     private long zeroNanos;
     private Optional<UnaryOperator<String>> naming = Optional.empty();
     private Optional<Simulation> run = Optional.empty();
@@ -80,19 +81,30 @@ public final class CauseLog implements RunObserver, CauseListener {
     @Override
     public void simulationMade(Scenario scenario, Simulation simulation) {
         run = Optional.of(simulation);
-        simulation.trace().onEvent(new CauseNumbers(simulation.causes(), new CauseNumbers.Reader() {
-            @Override
-            public void began(int number, int cause, TraceEvent event) {
-                ancestry.add(number, cause, event);
-            }
+        simulation.trace().onEvent(new CauseNumbers(simulation.causes(), listener));
+    }
 
-            @Override
-            public void changed(int cause, TraceEvent event) {
-                if (event instanceof TraceEvent.StateChanged changed) {
-                    keep(cause, changed);
-                }
+    /** Keeps what the trace says. */
+    private final class Listener implements CauseNumbers.Reader {
+        /** Path of the actor that took a message last; empty before the first. */
+        private String actor = "";
+
+        @Override
+        public void began(int number, int cause, TraceEvent event) {
+            ancestry.add(number, cause, event);
+        }
+
+        @Override
+        public void changed(int cause, TraceEvent event) {
+            if (event instanceof TraceEvent.StateChanged changed) {
+                keep(cause, changed);
             }
-        }));
+        }
+
+        @Override
+        public void taken(int cause, TraceEvent.Delivery delivery) {
+            actor = delivery.actor();
+        }
     }
 
     @Override
@@ -132,6 +144,11 @@ public final class CauseLog implements RunObserver, CauseListener {
     /** What was carried out last: when the run has crashed, what led to that. */
     int last() {
         return run.map(simulation -> (int) simulation.causes().now()).orElse(0);
+    }
+
+    /** Path of the actor that ran last: when the run has crashed, the one that it did in. */
+    String lastActor() {
+        return listener.actor;
     }
 
     Ancestry ancestry() {

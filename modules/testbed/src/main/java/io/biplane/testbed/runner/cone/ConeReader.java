@@ -88,7 +88,7 @@ public final class ConeReader implements RunObserver, CauseListener {
     private void read(int number, int cause, TraceEvent.PacketVerdict packet) {
         boolean isSaid = !cone.contains(number) && lately.concerns(packet);
         if (cone.contains(number) || isSaid) {
-            String text = MessageText.of(packet.message());
+            String text = MessageText.of(lately.narrowed(packet));
             MessageLabel.range(text)
                     .map(id -> SimClusters.beside(packet.host(), id))
                     .ifPresent(id -> rangeNames.computeIfAbsent(id, naming));
@@ -133,6 +133,8 @@ public final class ConeReader implements RunObserver, CauseListener {
     @Override
     public void begins(long zeroNanos, UnaryOperator<String> names) {
         naming = names;
+        // Ranges that were spoken of while the cluster was set up had no names yet.
+        rangeNames.replaceAll((id, name) -> name.equals(id) ? names.apply(id) : name);
     }
 
     @Override
@@ -160,6 +162,11 @@ public final class ConeReader implements RunObserver, CauseListener {
     /** What was read, to be drawn. */
     public SpaceTime picture() {
         return new Composition(this).picture();
+    }
+
+    /** What people call the ranges that the violation is about; often none is known. */
+    public List<String> rangesConcerned() {
+        return cone.ends().ranges().stream().map(this::rangeName).toList();
     }
 
     Cone cone() {

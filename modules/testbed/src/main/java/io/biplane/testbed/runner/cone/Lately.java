@@ -1,11 +1,12 @@
 package io.biplane.testbed.runner.cone;
 
 import io.biplane.kernel.trace.TraceEvent;
-import io.biplane.testbed.detail.Message;
-import io.biplane.testbed.observe.MessageText;
+import io.biplane.kvserver.store.RaftEnvelope;
+import io.biplane.testbed.cluster.SimClusters;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * What a machine was told and has said last of the ranges whose state does not hold there: that
@@ -37,9 +38,28 @@ final class Lately {
         return isOn()
                 && packet.atNanos() >= fromNanos
                 && (packet.host().equals(host) || packet.to().equals(host))
-                && MessageText.layer(packet.message()) == Message.Layer.RAFT
-                && MessageLabel.ranges(MessageText.of(packet.message()), host).stream()
-                        .anyMatch(ends.ranges()::contains);
+                && !items(packet).isEmpty();
+    }
+
+    /**
+     * A packet's message; of an envelope that has something about the ranges, that alone. A line
+     * has room for two of its items, and those may be about any range.
+     */
+    Object narrowed(TraceEvent.PacketVerdict packet) {
+        List<RaftEnvelope.Item> items = isOn() ? items(packet) : List.of();
+        return !items.isEmpty() && packet.message() instanceof RaftEnvelope envelope
+                ? new RaftEnvelope(envelope.from(), envelope.sentAt(), items)
+                : packet.message();
+    }
+
+    private List<RaftEnvelope.Item> items(TraceEvent.PacketVerdict packet) {
+        if (!(packet.message() instanceof RaftEnvelope envelope)) {
+            return List.of();
+        }
+        return envelope.items().stream()
+                .filter(item -> ends.ranges()
+                        .contains(SimClusters.beside(packet.host(), item.range().toString())))
+                .toList();
     }
 
     void add(ConeReader.Seen seen) {

@@ -1,9 +1,6 @@
 package io.biplane.testbed.runner.cone;
 
-import io.biplane.testbed.cluster.SimClusters;
-
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -42,14 +39,6 @@ final class MessageLabel {
                 ? String.join(", ", carried)
                 : carried.isEmpty() ? verb : verb + ": " + String.join(", ", carried);
         return range(text).map(id -> label + " " + rangeNames.apply(id)).orElse(label);
-    }
-
-    /** All ranges that a message names, by their ids beside a machine. */
-    static List<String> ranges(String text, String host) {
-        return RANGE.matcher(text)
-                .results()
-                .map(found -> SimClusters.beside(host, found.group(1)))
-                .toList();
     }
 
     /** The first range that a message names. */

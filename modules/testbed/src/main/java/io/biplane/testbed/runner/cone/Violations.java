@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,7 +37,10 @@ public final class Violations {
     /** Changes of the ranges that a broken invariant names. Our choice. */
     private static final int CHANGES_MAX = 6;
 
-    private static final Pattern RANGE = Pattern.compile("\\br[0-9]+\\b");
+    private static final Pattern RANGE = Pattern.compile("\\br([0-9]+)\\b");
+
+    /** In the path of a replica's actor, and of those below it. */
+    private static final Pattern REPLICA = Pattern.compile("/range-([0-9]+)");
 
     private final CauseLog log;
 
@@ -53,15 +57,22 @@ public final class Violations {
         String host = stopped.map(RunStopped::host).orElse("");
         String message =
                 String.valueOf(stopped.map(Throwable::getCause).orElse(crash).getMessage());
-        Set<String> ranges = ranges(message);
-        Matcher named = RANGE.matcher(message);
+        // Raft knows no ranges: its r2 is a replica, and the range is that of the actor.
+        boolean isOfRaft = isOfRaft(crash);
+        Set<String> ranges = isOfRaft ? new TreeSet<>() : ranges(message);
+        Matcher named = isOfRaft ? REPLICA.matcher(log.lastActor()) : RANGE.matcher(message);
         while (named.find()) {
-            ranges.add(SimClusters.beside(host, named.group()));
+            ranges.add(SimClusters.beside(host, "r" + named.group(1)));
         }
         List<Integer> causes = new ArrayList<>(latest(new Questions(log).changesOf(ranges)));
         causes.add(log.last());
         long at = crash.virtualNanos() - log.zeroNanos();
         return new Cone(log, new Ends(message, message, at, List.of(), causes, ranges, host));
+    }
+
+    private static boolean isOfRaft(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(each -> each.getClass().getSimpleName().equals("RaftInvariantViolation"));
     }
 
     /** The ranges that a text names, by their ids or as people call them. */
