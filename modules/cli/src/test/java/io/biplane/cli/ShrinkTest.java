@@ -52,7 +52,8 @@ class ShrinkTest {
         assertThat(code).as(session.out() + session.err()).isZero();
         assertThat(session.out())
                 .startsWith("kv.unavailable < 2s with 1 operation, 1 step, ")
-                .contains("was 160 operations, 5 steps, 8.0 s", "still: pause n", "Why: ");
+                .contains("was 160 operations, 5 steps, 8.0 s")
+                .containsSubsequence("still: n1 stands still", "'s write is due", "Why: ");
         assertThat(Files.readString(out))
                 .startsWith("# Shrunk by biplane: kv.unavailable < 2s with 1 operation, 1 step, ")
                 .contains("id: still", "biplane replay " + out + " --seed 1")

@@ -1,33 +1,39 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.explain.Narrator;
+import io.biplane.cli.shrink.Sentences.Sentence;
 import io.biplane.cli.store.Aside;
+import io.biplane.kernel.sim.RunStopped;
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.cone.CauseLog;
+import io.biplane.testbed.runner.cone.Cone;
+import io.biplane.testbed.runner.cone.ConeReader;
+import io.biplane.testbed.runner.cone.Violations;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Tells a small failing run: what was done to the cluster, what changed in it last, and what broke.
+ * Tells a small failing run: what was done to the cluster, what led from there to the failure, and
+ * what broke. What led there is the causal cone that {@code explain} draws, so the run is made
+ * twice.
  */
 final class Chronology implements RunObserver {
-    /** Of the state changes, the last so many. Our choice: a screen holds them. */
+    /** Of the state changes, the last so many where there is no cone. Our choice: a screen. */
     private static final int CHANGES_MAX = 12;
     /** Why clients waited, in so many lines. */
     private static final int REASONS_MAX = 8;
@@ -39,50 +45,42 @@ final class Chronology implements RunObserver {
     private static final List<String> LEFT_OUT =
             List.of("fault.", "kv.", "plan.", "session.", "setting.");
 
-    private final List<Line> lines = new ArrayList<>();
+    private final Scenario scenario;
+    private final Judge judge;
+    private final CauseLog log = new CauseLog();
+    private final List<Sentence> steps = new ArrayList<>();
+    private final List<Sentence> changes = new ArrayList<>();
 
-    /** Something that happened, in order of time. */
-    private record Line(boolean isStep, String text) {}
-
-    private Chronology() {}
+    private Chronology(Scenario scenario, Judge judge) {
+        this.scenario = scenario;
+        this.judge = judge;
+    }
 
     /** Lines about a scenario's run, which is made for them. */
     static List<String> of(Scenario scenario, Judge judge) throws IOException {
-        Chronology told = new Chronology();
-        RunHeader header =
-                new RunHeader(List.of(scenario), judge.file(), judge.buildId(), List.of());
+        Chronology told = new Chronology(scenario, judge);
         try (Aside aside = Aside.create()) {
-            RunRequest request = new RunRequest(header, aside.path(), 1_000_000_000L, () -> false)
-                    .following(new Following(
-                            true, java.util.OptionalInt.empty(), OptionalLong.empty()));
-            return told.told(judge.engine(), request);
-        }
-    }
-
-    private List<String> told(ScenarioEngine engine, RunRequest request) {
-        List<String> broken = new ArrayList<>();
-        List<String> reasons = new ArrayList<>();
-        try {
-            RunResult result = engine.run(request, this);
-            VariantResult variant = result.variants().get(0);
-            broken.addAll(broken(variant));
-            new Narrator(variant)
-                    .tell(Optional.empty(), OptionalLong.empty()).stream()
-                            .takeWhile(line -> !line.startsWith("slowest "))
-                            .limit(REASONS_MAX)
-                            .forEach(reasons::add);
+            RunRequest request = new RunRequest(
+                            judge.header(scenario), aside.path(), 1_000_000_000L, () -> false)
+                    .following(Following.SLOWEST.tellingCauses(told.log));
+            return told.ofEnded(judge.engine().run(request, told).variants().get(0));
         } catch (RunCrashed crash) {
-            broken.add(crash.getMessage());
+            return told.ofCrashed(crash);
         }
-        // Where clients waited, the reasons say more than the changes.
-        List<String> all = events(reasons.isEmpty());
-        all.addAll(reasons);
-        all.addAll(broken);
-        return all;
     }
 
-    private static List<String> broken(VariantResult variant) {
-        List<String> lines = new ArrayList<>();
+    private List<String> ofEnded(VariantResult variant) {
+        List<String> reasons = new Narrator(variant)
+                .tell(Optional.empty(), OptionalLong.empty()).stream()
+                        .takeWhile(line -> !line.startsWith("slowest "))
+                        .limit(REASONS_MAX)
+                        .toList();
+        List<String> lines = withSteps(new Violations(log)
+                .of(scenario, variant)
+                .map(cone -> Sentences.of(read(cone).picture()))
+                // Where clients waited, the reasons say more than the changes.
+                .orElse(reasons.isEmpty() ? lastChanges() : List.of()));
+        lines.addAll(reasons);
         variant.findings().checks().stream()
                 .filter(check -> check.outcome() == Outcome.BROKEN)
                 .forEach(check -> lines.add(check.name() + ": " + check.detail()));
@@ -93,37 +91,77 @@ final class Chronology implements RunObserver {
         return lines;
     }
 
+    private List<String> ofCrashed(RunCrashed crash) {
+        ConeReader cone = read(new Violations(log).of(crash));
+        List<String> ranges = cone.rangesConcerned();
+        String where = crash.getCause() instanceof RunStopped stopped
+                        && !stopped.host().isEmpty()
+                ? " on " + stopped.host()
+                : "";
+        String about = ranges.isEmpty() ? "" : ", over " + String.join(" and ", ranges);
+        List<Sentence> causes = new ArrayList<>(Sentences.of(cone.picture()));
+        causes.add(new Sentence(
+                crash.virtualNanos() - log.zeroNanos(), "the run ends" + where + about + ":"));
+        List<String> lines = withSteps(causes);
+        lines.add(crash.getMessage());
+        return lines;
+    }
+
+    /** Makes the run again, as far as the cone reaches. */
+    private ConeReader read(Cone cone) {
+        ConeReader reader = cone.reader();
+        RunRequest request = RunRequest.measuring(judge.header(scenario), reader::isOver)
+                .following(Following.SLOWEST.tellingCauses(reader));
+        try {
+            judge.engine().run(request, reader);
+        } catch (RunCrashed again) {
+            // It did the first time, too: the cone leads there.
+        }
+        return reader;
+    }
+
+    private List<Sentence> lastChanges() {
+        return changes.subList(Math.max(0, changes.size() - CHANGES_MAX), changes.size());
+    }
+
+    /** In order of time. Each step that shrinking has left is needed, in the cone or not. */
+    private List<String> withSteps(List<Sentence> causes) {
+        List<Sentence> all = new ArrayList<>(steps);
+        all.addAll(causes);
+        return all.stream()
+                .sorted(Comparator.comparingLong(Sentence::atNanos))
+                .map(Sentence::line)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    @Override
+    public void simulationMade(Scenario made, Simulation simulation) {
+        log.simulationMade(made, simulation);
+    }
+
     @Override
     public void stepFired(FaultWindow window) {
-        String text = window.step() + ": " + window.label();
-        lines.add(new Line(true, at(window.fromNanos()) + text));
+        log.stepFired(window);
+        steps.add(new Sentence(
+                window.fromNanos(), window.step() + ": " + Sentences.step(window.label())));
+    }
+
+    @Override
+    public void stepCompleted(FaultWindow window) {
+        log.stepCompleted(window);
+        if (window.lasting()) {
+            window.untilNanos()
+                    .ifPresent(at -> steps.add(new Sentence(at, window.step() + " is over")));
+        }
     }
 
     @Override
     public void change(long atNanos, String host, StateChange change) {
-        if (LEFT_OUT.stream().anyMatch(change.kind()::startsWith)) {
-            return;
+        if (LEFT_OUT.stream().noneMatch(change.kind()::startsWith)) {
+            String fields = change.fields().stream()
+                    .map(field -> " " + field.name() + "=" + field.value())
+                    .collect(Collectors.joining());
+            changes.add(new Sentence(atNanos, Sentences.change(host, change.kind() + fields)));
         }
-        String fields = change.fields().stream()
-                .map(field -> " " + field.name() + "=" + field.value())
-                .collect(Collectors.joining());
-        lines.add(new Line(false, at(atNanos) + host + " " + change.kind() + fields));
-    }
-
-    /** All steps, and the last changes before the end where they are wanted. */
-    private List<String> events(boolean withChanges) {
-        long changes = lines.stream().filter(line -> !line.isStep()).count();
-        List<String> told = new ArrayList<>();
-        for (Line line : lines) {
-            boolean isLate = !line.isStep() && changes-- <= CHANGES_MAX;
-            if (line.isStep() || withChanges && isLate) {
-                told.add(line.text());
-            }
-        }
-        return told;
-    }
-
-    private static String at(long nanos) {
-        return String.format(Locale.ROOT, "%9.3fs  ", nanos / 1e9);
     }
 }

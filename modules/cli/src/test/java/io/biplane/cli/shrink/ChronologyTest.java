@@ -1,0 +1,80 @@
+package io.biplane.cli.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.kernel.fault.HostFault;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ScenarioEngine;
+
+import org.junit.jupiter.api.Test;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+
+/** What is told of a small failing run is what led to its failure. */
+class ChronologyTest {
+    private static final ScenarioEngine REAL = ScenarioEngine.installed().orElseThrow();
+
+    private static String told(ScenarioEngine engine, String text) throws Exception {
+        Judge judge = new Judge(engine, "small.yaml", "test");
+        return String.join("\n", Chronology.of(judge.read(text).orElseThrow(), judge));
+    }
+
+    /** Other ranges elect leaders at the same time, and the client does not wait for them. */
+    @Test
+    void the_election_between_a_fault_and_an_answer_is_told() throws Exception {
+        String told = told(REAL, """
+                scenario: a leaseholder dies
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 2/s, read_percent: 0, only: 1/2-3 } }
+                timeline: [{ at: 900ms, id: dies, kill: leaseholder(main.kv) }]
+                horizon: 6s
+                expect: { overall: { kv.max: < 1s } }
+                """);
+        assertThat(told)
+                .containsSubsequence(
+                        "dies: n1 is killed",
+                        "kv-1's write is due",
+                        " to elect it in term 7 of main.kv/1",
+                        " votes for ",
+                        " leads main.kv/1 in term 7",
+                        "kv-1's write is answered",
+                        "kv.max < 1s: ")
+                .doesNotContain("tenant.");
+    }
+
+    /** Disks that say a write is durable and keep none. */
+    private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
+        InvocationHandler planting = (proxy, method, arguments) -> {
+            if (method.getName().equals("simulationMade")) {
+                Simulation simulation = (Simulation) arguments[1];
+                simulation.at(
+                        1_500_000_000L,
+                        () -> simulation
+                                .hosts()
+                                .forEach(host -> host.begin(new HostFault.LostSyncs())));
+            }
+            return method.invoke(observer, arguments);
+        };
+        return REAL.run(request, (RunObserver) Proxy.newProxyInstance(
+                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, planting));
+    }
+
+    /** The invariant's r3 is a replica; the range of that id is another. */
+    @Test
+    void an_invariant_of_raft_is_about_the_range_that_it_broke_in() throws Exception {
+        String told = told(ChronologyTest::losingSyncs, """
+                scenario: a disk forgets
+                clusters: { east: { nodes: 3, storage: heap, version: "24.1" } }
+                timeline: [{ at: 100ms, id: dark, power_off: n1, for: 200ms }]
+                horizon: 6s
+                """);
+        assertThat(told)
+                .containsSubsequence(
+                        "dark: n1 loses its power",
+                        "the run ends on n1, over system.liveness:\nTermsNeverFall: r3 ");
+    }
+}
