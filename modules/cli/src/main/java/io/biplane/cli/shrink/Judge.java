@@ -4,11 +4,13 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -25,8 +27,13 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
      * What a text came to.
      *
      * @param endedAtNanos how far its virtual time went: the horizon, or about where it crashed
+     * @param fired the steps that were carried out, with the nodes that they came down to
      */
-    public record Judged(SeedRun run, long endedAtNanos) {}
+    public record Judged(SeedRun run, long endedAtNanos, List<FaultWindow> fired) {
+        public Judged {
+            fired = List.copyOf(fired);
+        }
+    }
 
     /** The scenario of a text with one variant; empty when it is none that can happen. */
     public Optional<Scenario> read(String text) {
@@ -55,7 +62,13 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
 
     private Optional<Judged> run(Scenario scenario, BooleanSupplier interrupted) {
         long[] reached = {0};
+        List<FaultWindow> fired = new ArrayList<>();
         RunObserver clock = new RunObserver() {
+            @Override
+            public void stepFired(FaultWindow window) {
+                fired.add(window);
+            }
+
             @Override
             public void progress(Scenario running, long atNanos) {
                 reached[0] = atNanos;
@@ -63,6 +76,6 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
         };
         return SeedRun.measure(engine, header(scenario), interrupted, clock)
                 .map(run -> new Judged(
-                        run, run.crash().isEmpty() ? scenario.horizonNanos() : reached[0]));
+                        run, run.crash().isEmpty() ? scenario.horizonNanos() : reached[0], fired));
     }
 }

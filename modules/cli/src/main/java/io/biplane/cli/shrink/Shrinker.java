@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,12 +56,10 @@ final class Shrinker {
     Tree shrink(Baseline baseline) {
         Tree plain = baseline.plain(judge);
         Tree cut = Cuts.until(plain, baseline.endNanos());
-        List<Tree> bold = new ArrayList<>();
-        bold.add(Overlay.without(cut, Cuts.LOAD));
-        THINNED.forEach(every -> bold.add(thinned(cut, every)));
-        bold.add(cut);
-        bold.add(plain);
-        firstOf(bold);
+        Tree named = DrawnNodes.written(plain, baseline, judge);
+        if (!boldly(named, baseline.endNanos()) && !named.equals(plain)) {
+            boldly(plain, baseline.endNanos());
+        }
         do {
             for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
                 before = text(best);
@@ -76,7 +75,23 @@ final class Shrinker {
             }
         } while (fewerStepsWithMoreLoad(cut));
         certainNodes();
+        fewer(() -> Counts.ofClusters(best));
+        // Operations that share a client wait for each other, which would break any bound.
+        if (!baseline.isOfMany()) {
+            fewer(() -> Counts.ofLoads(best, scenario()));
+        }
         return best;
+    }
+
+    /** Whether it fails: without load, with little of it, until an instant, or as it is. */
+    private boolean boldly(Tree file, long endNanos) {
+        Tree cut = Cuts.until(file, endNanos);
+        List<Tree> bold = new ArrayList<>();
+        bold.add(Overlay.without(cut, Cuts.LOAD));
+        THINNED.forEach(every -> bold.add(thinned(cut, every)));
+        bold.add(cut);
+        bold.add(file);
+        return firstOf(bold).isPresent();
     }
 
     /**
@@ -225,7 +240,27 @@ final class Shrinker {
         }
     }
 
-    /** Names a node where a step leaves it to chance. */
+    /**
+     * Lowers each number: to the least there is, else by bisection.
+     *
+     * @param counts those of the smallest file so far, as many at each call
+     */
+    private void fewer(Supplier<List<Counts.Count>> counts) {
+        for (int i = 0; i < counts.get().size() && !trials.isOver(); i++) {
+            Counts.Count count = counts.get().get(i);
+            int least = count.least();
+            int enough = count.written();
+            for (int tried = least; least < enough; tried = (least + enough) / 2) {
+                if (firstOf(List.of(count.with().apply(tried))).isPresent()) {
+                    enough = tried;
+                } else {
+                    least = tried + 1;
+                }
+            }
+        }
+    }
+
+    /** Names a node where a step still leaves it to chance. */
     private void certainNodes() {
         for (int i = 0; i < Cuts.steps(best).size(); i++) {
             Tree whole = best;

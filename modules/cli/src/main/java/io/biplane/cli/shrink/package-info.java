@@ -3,10 +3,11 @@
  * same way.
  *
  * <p>Entry type: {@link io.biplane.cli.shrink.ShrinkCommand}. {@code Baseline} finds the variant
- * and the kind of failure; {@code Shrinker} makes the file smaller, by {@code Cuts} and by
- * {@code DeltaDebugging}; {@code Trials} runs what they propose, several at once; {@code FreshRun}
- * sees the result again in another process; {@code Chronology} tells it. {@code Smallest} is all
- * that for whoever shrinks without the command.
+ * and the kind of failure; {@code Shrinker} makes the file smaller, by {@code DrawnNodes},
+ * {@code Cuts}, {@code Counts} and {@code DeltaDebugging}; {@code Trials} runs what they propose,
+ * several at once; {@code FreshRun} sees the result again in another process; {@code Chronology}
+ * tells it, in {@code Sentences}. {@code Smallest} is all that for whoever shrinks without the
+ * command.
  *
  * <p>Invariants: what is tried is the text of a scenario file, read and run as anybody's is, so
  * that a result is a file that replays. A text that is no scenario does not fail. Of texts tried at
@@ -20,6 +21,6 @@
  * of its own: with latencies that do not vary it is the order they were sent in.
  *
  * <p>Source: Zeller and Hildebrandt (2002), see {@code DeltaDebugging}. Decisions:
- * docs/decisions/0250.
+ * docs/decisions/0250, docs/decisions/0322, docs/decisions/0323.
  */
 package io.biplane.cli.shrink;

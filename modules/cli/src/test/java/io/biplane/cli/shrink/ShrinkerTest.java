@@ -11,6 +11,7 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
@@ -140,6 +141,70 @@ class ShrinkerTest {
                 .extracting(step -> step.id())
                 .containsExactly("second", "fourth");
         assertThat(shrunk.text()).contains("at: 2s", "after: second");
+    }
+
+    /** The budget is over after the first smaller run: the names take no run of their own. */
+    @Test
+    void when_thereIsNoTimeLeft_then_theNodesThatWereHitAreNamed() throws Exception {
+        String drawn = """
+                scenario: left to chance
+                clusters: { east: { nodes: 5 } }
+                timeline:
+                  - { at: 1s, id: still, pause: any_node, for: 1s }
+                  - { at: 3s, id: apart, partition: { between: [[any_minority], [others]] } }
+                  - { at: 4s, id: deaf, one_way: { from: [n1, any_node], to: n2 } }
+                  - { at: 5s, id: idle, kill: any_node }
+                horizon: 40s
+                """;
+        int[] runs = {0};
+        ScenarioEngine hitting = (request, observer) -> {
+            observer.stepFired(fired("still", "pause n4"));
+            observer.stepFired(fired("apart", "partition n2,n5 | n1,n3,n4"));
+            observer.stepFired(fired("deaf", "one_way n1,n3 > n2"));
+            observer.stepFired(fired("idle", "kill (nobody has the role)"));
+            runs[0]++;
+            return engine(scenario -> true, scenario -> false).run(request, observer);
+        };
+        Judge judge = new Judge(hitting, "drawn.yaml", "test");
+        Failing failing = Failing.ofFile(ScenarioFile.parse("drawn.yaml", drawn, Overrides.NONE));
+        Baseline baseline = Baseline.of(failing, Optional.empty(), judge, () -> false);
+        Smallest smallest = Smallest.of(judge, baseline, () -> runs[0] >= 2);
+
+        assertThat(smallest.scenario().timeline())
+                .extracting(step -> step.verb().sides().toString())
+                .containsExactly("[[n4]]", "[[n2, n5], [others]]", "[[n1, n3], [n2]]");
+    }
+
+    private static FaultWindow fired(String step, String label) {
+        FaultWindow.Action action =
+                new FaultWindow.Action(step, true, true, FaultWindow.Subject.NODE);
+        return new FaultWindow(step, action, label, true, 0, OptionalLong.empty());
+    }
+
+    /** The step names a node that goes, and the one operation belongs to a client that goes. */
+    @Test
+    void of_nodes_ranges_and_clients_as_few_are_left_as_it_takes() throws Exception {
+        String large = """
+                scenario: many of everything
+                clusters: { east: { nodes: 9, virtual_clusters: { main: { ranges: 20 } } } }
+                load: { kv: { workload: kv, clients: 8, rate: 10/s, only: 7/2 } }
+                timeline: [{ at: 1s, id: still, pause: n8 }]
+                horizon: 2s
+                """;
+        Predicate<Scenario> needs = scenario -> has(scenario, "still")
+                && scenario.clusters().get(0).founders().size() >= 5
+                && scenario.clusters().get(0).virtualClusters().stream()
+                        .anyMatch(virtual -> virtual.ranges() >= 6)
+                && scenario.load("kv")
+                        .filter(load ->
+                                load.clients() >= 3 && !operations(scenario).isEmpty())
+                        .isPresent();
+        Shrunk shrunk = shrink(engine(needs, scenario -> false), 1, large);
+
+        assertThat(shrunk.text()).contains("nodes: 5", "pause: n5", "ranges: 6", "clients: 3");
+        assertThat(operations(shrunk.scenario()))
+                .as("the fifteenth of the load, as before")
+                .containsExactly(new Operation(3, 5));
     }
 
     /** Every bound is broken as long as there are operations, however few. */

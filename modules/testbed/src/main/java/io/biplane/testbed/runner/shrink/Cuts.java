@@ -129,18 +129,26 @@ public final class Cuts {
 
     /** The step with a node's name wherever it takes any. */
     public static Tree at(Tree step, String node) {
+        return replacing(step, ANY_NODE, node);
+    }
+
+    /** The step with a node's name wherever it has a target. */
+    public static Tree replacing(Tree step, String target, String node) {
         if (step instanceof Tree.Scalar scalar) {
-            return scalar.text().equals(ANY_NODE) ? scalar(node) : step;
+            return scalar.text().equals(target) ? scalar(node) : step;
         }
         if (step instanceof Tree.Sequence sequence) {
             return new Tree.Sequence(
-                    sequence.items().stream().map(item -> at(item, node)).toList(),
+                    sequence.items().stream()
+                            .map(item -> replacing(item, target, node))
+                            .toList(),
                     sequence.position());
         }
         return step instanceof Tree.Mapping mapping
                 ? new Tree.Mapping(
                         mapping.entries().stream()
-                                .map(entry -> new Tree.Entry(entry.key(), at(entry.value(), node)))
+                                .map(entry -> new Tree.Entry(
+                                        entry.key(), replacing(entry.value(), target, node)))
                                 .toList(),
                         mapping.position())
                 : step;
