@@ -273,6 +273,15 @@ class FlagsTest {
         assertThat(events(typed)).isEqualTo(events.subList(0, 5));
         assertThat(typed.err()).contains("a number: that many");
 
+        // Five events; two back and on again; further back than there is, and on to the end.
+        Session back = session().with("BIPLANE_TTY", "01").withInput("4\nb 2\n\nb 9\nc\n");
+        assertThat(back.run(stretch)).as(back.err()).isEqualTo(0);
+        List<String> again = new ArrayList<>(events.subList(0, 5));
+        again.addAll(events.subList(2, 4));
+        again.addAll(events);
+        assertThat(events(back)).isEqualTo(again);
+        assertThat(back.out()).containsOnlyOnce("stopped at ");
+
         Session all = session().with("BIPLANE_TTY", "01").withInput("c\n");
         assertThat(all.run(stretch)).isEqualTo(0);
         assertThat(events(all)).isEqualTo(events);

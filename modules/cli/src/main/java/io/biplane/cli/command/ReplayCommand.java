@@ -103,7 +103,11 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ExitCode replaySession() {
-        Stepping stepping = new Stepping(environment, consoleFlags.style(environment));
+        Stepping.through(environment, consoleFlags.style(environment), this::replaySession);
+        return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
+    }
+
+    private void replaySession(Stepping stepping) {
         boolean reads = inspectFlags.isWanted() && inspectFlags.isStepping();
         Inspection inspection = new Inspection(
                 reads ? inspectFlags.fromNanos() : Long.MAX_VALUE,
@@ -113,15 +117,14 @@ final class ReplayCommand implements Callable<Integer> {
             throw CommandFailure.usage("--speed must be positive");
         }
         Terminal terminal = DemoCommand.terminal(
-                environment,
-                () -> stepping.hasQuit() || environment.interruption().isRequested());
+                stepping.environment(),
+                () -> stepping.isOver() || environment.interruption().isRequested());
         try (Interruption.Polling polling = environment.interruption().poll()) {
             DemoCommand.engine(environment)
                     .replay(target, BuildId.running(), new ReplayView(inspection, speed), terminal);
         } catch (LiveEngine.CannotServe reason) {
             throw CommandFailure.usage(reason.getMessage());
         }
-        return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
     private ExitCode replayRun() throws InvalidScenario {

@@ -19,7 +19,7 @@ public final class InspectFlags {
     @Option(
             names = "--step",
             description = "Print each event of the trace; on a terminal, one each time Enter is"
-                    + " pressed.")
+                    + " pressed, and 'b N' goes N events back.")
     private boolean step;
 
     @Option(

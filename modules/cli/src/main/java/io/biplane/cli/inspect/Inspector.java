@@ -42,10 +42,14 @@ public final class Inspector {
 
     /** Runs it and prints what was asked for. */
     public ExitCode run(RunHeader header) {
-        Stepping stepping = new Stepping(environment, style);
+        Stepping.through(environment, style, stepping -> run(header, stepping));
+        return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
+    }
+
+    private void run(RunHeader header, Stepping stepping) {
         LiveConsole.Options shown = runFlags.console(environment, style);
         LiveConsole console = new LiveConsole(
-                environment.out(), flags.isStepping() ? shown.withoutProgress() : shown);
+                stepping.environment().out(), flags.isStepping() ? shown.withoutProgress() : shown);
         Inspection inspection = new Inspection(
                 flags.isStepping() ? flags.fromNanos() : Long.MAX_VALUE,
                 flags.untilNanos(),
@@ -56,14 +60,13 @@ public final class Inspector {
                             header,
                             aside.path(),
                             runFlags.displayEveryNanos(),
-                            () -> environment.interruption().isRequested() || stepping.hasQuit())
+                            () -> environment.interruption().isRequested() || stepping.isOver())
                     .inspecting(inspection);
             RunResult result = environment.engine().get().run(request, console);
             result.variants().forEach(variant -> console.line(style.plain(end(variant))));
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot write", unwritable);
         }
-        return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
     private static String end(VariantResult variant) {

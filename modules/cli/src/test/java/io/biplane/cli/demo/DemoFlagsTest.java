@@ -14,6 +14,7 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -89,6 +90,14 @@ class DemoFlagsTest {
                 "replay", recording.toString(), "--step", "--from", "1.9999s", "--until", "2s");
         assertThat(steppedCode).as(stepped.err()).isZero();
         assertThat(stepped.out()).containsPattern("output +console .*drain n3 ---");
+
+        Session back = new Session().with("BIPLANE_TTY", "01").withInput("\nb\nq\n");
+        assertThat(back.run("replay", recording.toString(), "--step")).isZero();
+        List<String> events = back.out()
+                .lines()
+                .filter(line -> line.matches(".*\\.\\d{9}s .*"))
+                .toList();
+        assertThat(events).hasSize(3).endsWith(events.get(0));
     }
 
     /** Whoever has stopped time can still type, above all that it shall go on. */
