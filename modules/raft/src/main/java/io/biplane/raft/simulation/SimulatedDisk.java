@@ -47,6 +47,17 @@ final class SimulatedDisk {
                 machine.index());
     }
 
+    /** Whether an entry is in the log. */
+    boolean has(long index, long term) {
+        long at = index - start.index() - 1;
+        return at >= 0 && at < entries.size() && entries.get((int) at).term() == term;
+    }
+
+    /** Whether it has the term and the vote of a hard state. */
+    boolean hasVote(HardState state) {
+        return hardState.term() == state.term() && hardState.vote().equals(state.vote());
+    }
+
     void apply(Entry entry) {
         machine = machine.apply(entry.index(), entry.term(), entry.payload());
     }

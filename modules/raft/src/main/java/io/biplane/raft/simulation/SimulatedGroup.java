@@ -36,6 +36,9 @@ final class SimulatedGroup {
     /** Pairs that do not reach each other, though others reach both; each stands there twice. */
     private final TreeMap<ReplicaId, ReplicaId> strangers = new TreeMap<>();
 
+    private final SlowLinks slowLinks;
+    private final AimedCrashes aimed;
+
     private Chaos chaos;
     /** Of the last proposal or read. */
     private long lastId;
@@ -49,6 +52,10 @@ final class SimulatedGroup {
     SimulatedGroup(
             long seed, int members, int spares, Chaos chaos, UnaryOperator<RaftConfig> tuning) {
         this.random = new SeededRandom(seed);
+        // Streams of their own: a storm without them is not shifted by their draws.
+        SeededRandom seeds = new SeededRandom(~seed);
+        this.slowLinks = new SlowLinks(new SeededRandom(seeds.nextLong()));
+        this.aimed = new AimedCrashes(this, new SeededRandom(seeds.nextLong()));
         this.chaos = chaos;
         this.leasesRead =
                 tuning.apply(RaftConfig.defaults(ReplicaId.of(1))).features().readMode()
@@ -84,6 +91,18 @@ final class SimulatedGroup {
         return liveness;
     }
 
+    SlowLinks slowLinks() {
+        return slowLinks;
+    }
+
+    AimedCrashes aimed() {
+        return aimed;
+    }
+
+    boolean isAiming() {
+        return chaos.isAiming();
+    }
+
     long nowNanos() {
         return agenda.nowNanos();
     }
@@ -106,7 +125,8 @@ final class SimulatedGroup {
         }
         int copies = random.chance(chaos.loss()) ? 0 : random.chance(chaos.duplicate()) ? 2 : 1;
         for (int i = 0; i < copies; i++) {
-            agenda.after((1 + random.nextLong(40)) * MILLI, arrival);
+            long lagNanos = slowLinks.lagNanos(from, to, nowNanos());
+            agenda.after((1 + random.nextLong(40)) * MILLI + lagNanos, arrival);
         }
     }
 
@@ -185,14 +205,44 @@ final class SimulatedGroup {
     private void harass() {
         for (SimulatedNode node : nodes.values()) {
             if (node.core().isPresent() && random.chance(chaos.crash())) {
-                node.crash();
-                after(random.nextLong(8_000 * MILLI), () -> restart(node));
+                crash(node, random.nextLong(8_000 * MILLI));
             }
         }
+        slowLinks.draw(chaos.lag(), nodes.size(), nowNanos());
         if (random.chance(chaos.change())) {
             meddle();
         }
         after(100 * MILLI, this::harass);
+    }
+
+    void crash(SimulatedNode node, long downNanos) {
+        node.crash();
+        after(downNanos, () -> restart(node));
+    }
+
+    /** A disk has taken entries: a leader's next one to commit may be on a majority now. */
+    void aimAtLeaders() {
+        for (SimulatedNode node : nodes.values()) {
+            if (node.core()
+                    .filter(RaftCore::isLeader)
+                    .filter(this::isNextOnQuorum)
+                    .isPresent()) {
+                aimed.strikes(AimedCrashes.Window.ON_QUORUM, node);
+            }
+        }
+    }
+
+    private boolean isNextOnQuorum(RaftCore leader) {
+        long index = leader.committedIndex() + 1;
+        if (index > leader.lastIndex() || leader.configuration().isJoint()) {
+            return false;
+        }
+        List<SimulatedNode> voters = nodes.values().stream()
+                .filter(node -> leader.configuration().isVoter(node.id))
+                .toList();
+        long term = leader.termAt(index);
+        return voters.stream().filter(node -> node.hasStored(index, term)).count()
+                > voters.size() / 2;
     }
 
     private void restart(SimulatedNode node) {
@@ -274,6 +324,7 @@ final class SimulatedGroup {
         chaos = Chaos.CALM;
         islanders.clear();
         strangers.clear();
+        slowLinks.heal();
         nodes.values().forEach(this::restart);
         for (SimulatedNode node : nodes.values()) {
             node.core().ifPresent(core -> core.wake(nowNanos()));

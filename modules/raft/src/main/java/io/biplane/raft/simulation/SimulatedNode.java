@@ -9,6 +9,7 @@ import io.biplane.raft.membership.MembershipChange;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.LogWrite;
 import io.biplane.raft.port.Ready;
+import io.biplane.raft.simulation.AimedCrashes.Window;
 
 import java.util.Optional;
 
@@ -37,6 +38,10 @@ final class SimulatedNode {
 
     MachineState machine() {
         return disk.machine();
+    }
+
+    boolean hasStored(long index, long term) {
+        return disk.has(index, term);
     }
 
     private boolean isRunning(RaftCore core) {
@@ -75,9 +80,11 @@ final class SimulatedNode {
             return;
         }
         RaftCore core = running.get();
+        boolean hasVoted = false;
         while (core.hasReady()) {
             Ready ready = core.takeReady(group.nowNanos());
             ready.messages().forEach(group::send);
+            hasVoted |= ready.messages().stream().anyMatch(SimulatedNode::grantsVote);
             apply(core, ready);
             ready.readStates().forEach(read -> group.onRead(id, read));
             for (ReplicaId to : ready.snapshotsWanted()) {
@@ -87,6 +94,13 @@ final class SimulatedNode {
         startWrite(core);
         schedule(core);
         group.checkLeases(core);
+        if (hasVoted) {
+            group.aimed().strikes(Window.VOTE_SENT, this);
+        }
+    }
+
+    private static boolean grantsVote(RaftMessage message) {
+        return message instanceof RaftMessage.VoteReply reply && reply.granted();
     }
 
     private void apply(RaftCore core, Ready ready) {
@@ -108,14 +122,29 @@ final class SimulatedNode {
         LogWrite write = core.takeWrite();
         writing = true;
         group.afterDisk(() -> {
-            if (!isRunning(core)) {
-                return;
+            if (isRunning(core)) {
+                endWrite(core, write);
             }
-            disk.store(write);
-            writing = false;
-            core.persisted(write.number(), group.nowNanos());
-            pump();
         });
+    }
+
+    private void endWrite(RaftCore core, LogWrite write) {
+        ReplicaId vote = write.hardState().vote();
+        boolean isVote =
+                !vote.equals(ReplicaId.NONE) && !vote.is(id) && !disk.hasVote(write.hardState());
+        if (group.aimed().strikes(isVote ? Window.VOTE_ISSUED : Window.WRITE_ISSUED, this)) {
+            return;
+        }
+        disk.store(write);
+        if (group.aimed().strikes(Window.WRITE_STORED, this)) {
+            return;
+        }
+        writing = false;
+        core.persisted(write.number(), group.nowNanos());
+        pump();
+        if (group.isAiming() && !write.entries().isEmpty()) {
+            group.aimAtLeaders();
+        }
     }
 
     /** Forgets the log up to what is applied, less {@code kept} entries. */

@@ -60,7 +60,8 @@ public final class Storm {
         blow(seed, kind, isRestless ? Chaos.RESTLESS : Chaos.HOSTILE);
     }
 
-    static void blow(long seed, Kind kind, Chaos chaos) {
+    /** Runs one storm, and gives the group as it is afterwards. */
+    static SimulatedGroup blow(long seed, Kind kind, Chaos chaos) {
         SimulatedGroup group = new SimulatedGroup(
                 seed,
                 3 + (int) Math.floorMod(seed, 3L),
@@ -72,6 +73,7 @@ public final class Storm {
         if (kind != Kind.BARE || chaos.change() == 0) {
             getsOn(group);
         }
+        return group;
     }
 
     private static void getsOn(SimulatedGroup group) {

@@ -3,7 +3,8 @@
  * that a search meets what a whole cluster meets once a night.
  *
  * <p>Entry type: {@link io.biplane.raft.simulation.Storm}, which this module's tests and
- * {@code biplane mutants} run.
+ * {@code biplane mutants} run. Some storms of the tests have {@code SlowLinks} and
+ * {@code AimedCrashes}.
  *
  * <p>Invariants: all of {@code io.biplane.raft.invariant} are on; no two leaders count on leases at
  * a time; no read is stale; a group that is left alone gets on. A seed gives the same run every
@@ -13,6 +14,6 @@
  *
  * <p>Thread and time: one thread, virtual time.
  *
- * <p>Decisions: docs/decisions/0294.
+ * <p>Decisions: docs/decisions/0294, docs/decisions/0324.
  */
 package io.biplane.raft.simulation;

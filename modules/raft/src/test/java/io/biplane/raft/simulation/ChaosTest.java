@@ -1,15 +1,22 @@
 package io.biplane.raft.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.biplane.raft.RaftInvariantViolation;
+
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.List;
 import java.util.stream.LongStream;
 
 /** Random networks, disks, crashes and operators over a list of seeds, with every invariant on. */
 class ChaosTest {
+    private static final int AIMED_SEEDS = 12;
+
     static LongStream seeds() {
         return LongStream.rangeClosed(1, 60);
     }
@@ -42,6 +49,33 @@ class ChaosTest {
     @MethodSource("seeds")
     void when_leadersAreFortified_then_invariantsHold(long seed) {
         survives(seed, Storm.Kind.FORTIFIED, Chaos.HOSTILE);
+    }
+
+    /** Counted where they strike: a storm that never came there would prove nothing. */
+    @ParameterizedTest
+    @EnumSource(Storm.Kind.class)
+    void when_crashesAreAimedAndLinksLag_then_eachWindowIsHitAndInvariantsHold(Storm.Kind kind) {
+        List<SimulatedGroup> groups = LongStream.rangeClosed(1, AIMED_SEEDS)
+                .mapToObj(seed -> survivesAimed(seed, kind))
+                .toList();
+        for (AimedCrashes.Window window : AimedCrashes.Window.values()) {
+            assertThat(groups.stream()
+                            .mapToLong(group -> group.aimed().hitCount(window))
+                            .sum())
+                    .as("crashes in %s", window)
+                    .isGreaterThanOrEqualTo(AIMED_SEEDS / 2);
+        }
+        assertThat(groups)
+                .allSatisfy(group -> assertThat(group.slowLinks().lateCount()).isPositive());
+    }
+
+    static SimulatedGroup survivesAimed(long seed, Storm.Kind kind) {
+        Chaos chaos = kind == Storm.Kind.BARE ? Chaos.AIMED.withoutChanges() : Chaos.AIMED;
+        try {
+            return Storm.blow(seed, kind, chaos);
+        } catch (RaftInvariantViolation broken) {
+            throw new AssertionError("seed " + seed + " of " + kind, broken);
+        }
     }
 
     /** What {@code biplane mutants} looks for bugs with has to hold without them. */

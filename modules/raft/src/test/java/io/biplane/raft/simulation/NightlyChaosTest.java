@@ -20,5 +20,7 @@ class NightlyChaosTest extends ChaosTest {
         when_theBareAlgorithmIsHarassed_then_invariantsHold(seed);
         when_readsUseLeases_then_noneIsStale(seed);
         when_leadersAreFortified_then_invariantsHold(seed);
+        Storm.Kind[] kinds = Storm.Kind.values();
+        survivesAimed(seed, kinds[(int) (seed % kinds.length)]);
     }
 }
