@@ -37,7 +37,7 @@ public final class Stepping implements Inspection.Reader {
 
     /** Events of this run so far. */
     private long count;
-    /** The event behind which the user is asked next; in the next run, when he goes back. */
+    /** The event behind which the user is asked next; in the next run, on the way back. */
     private long askAt;
 
     private Wish wish = Wish.ON;
