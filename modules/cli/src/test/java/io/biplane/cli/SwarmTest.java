@@ -469,6 +469,18 @@ class SwarmTest {
         Session unserved = session("b");
         assertThat(run(unserved, "--seeds", "1", "--gate", "--floor=canary=0")).isEqualTo(3);
         assertThat(unserved.out()).contains("after the last fault in 0 of 1 runs");
+
+        // A load that asks for nothing any more is not left waiting.
+        Files.writeString(
+                file,
+                head.replace(
+                                "load: { ",
+                                "load: { early: { workload: kv, clients: 1, rate: 9/s, until: 1s }, ")
+                        + "  - { at: 2s, pause: n2, for: 100ms }\n");
+        Session served = session("c");
+        assertThat(run(served, "--seeds", "1", "--gate", "--floor=canary=0"))
+                .as(served.out())
+                .isZero();
     }
 
     @Test

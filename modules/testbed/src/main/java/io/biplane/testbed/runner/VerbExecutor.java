@@ -13,6 +13,7 @@ import io.biplane.testbed.runner.step.StepEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -114,12 +115,16 @@ final class VerbExecutor {
         long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
+        int healsBefore = healCount;
+        BooleanSupplier isHealed =
+                () -> healCount > healsBefore && step.verb().facts().fault();
         waiting.until(
                 () -> {
                     if (!isOver) {
                         resolve(step, progress).ifPresent(sides::addAll);
                     }
                     return isOver
+                            || isHealed.getAsBoolean()
                             || !sides.isEmpty()
                             || step.verb().sides().isEmpty()
                             || world.simulation().nowNanos() >= deadline;
@@ -129,7 +134,13 @@ final class VerbExecutor {
                         return;
                     }
                     Firing firing = new Firing(step, List.copyOf(sides), progress);
-                    if (sides.size() < step.verb().sides().size()) {
+                    if (isHealed.getAsBoolean()) {
+                        progress.began(step.verb().name() + " (nobody has the role)");
+                        firing.missed(
+                                StepOutcome.Ending.NOBODY,
+                                "everything was healed before a node had the role it names");
+                        progress.complete();
+                    } else if (sides.size() < step.verb().sides().size()) {
                         findsNobody(firing);
                     } else {
                         admit(firing);

@@ -50,9 +50,9 @@ public record Reach(
 
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
-        /** A load had no operation acknowledged any more. */
+        /** A load had operations due, and none acknowledged any more. */
         NOT_SERVED,
-        /** The last fault lasted to the end, or there were no loads. */
+        /** The last fault lasted to the end, or no operation was due after it. */
         NO_CALM,
         /** Every load was served again. */
         SERVED
@@ -132,7 +132,8 @@ public record Reach(
                 .filter(phase -> phase.fromNanos() >= healed)
                 .toList();
         Map<String, Long> served = new TreeMap<>();
-        calm.forEach(phase -> phase.operations()
+        calm.forEach(phase -> phase.operations().stream()
+                .filter(total -> total.ok() + total.errors() > 0)
                 .forEach(total -> served.merge(total.load(), total.ok(), Long::sum)));
         if (served.isEmpty()) {
             return Recovery.NO_CALM;
