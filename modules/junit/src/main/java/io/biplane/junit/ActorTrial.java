@@ -79,6 +79,10 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
             } catch (RuntimeException crash) {
                 thrown.add(0, crash);
             }
+            if (thrown.isEmpty() && simulation.nowNanos() == 0) {
+                thrown.add(new IllegalStateException("the test lets no time pass, so nothing"
+                        + " happened: call run(\"10s\") of an injected SimClock"));
+            }
             TrialResult result = thrown.isEmpty()
                     ? TrialResult.held(seed)
                     : TrialResult.thrown(test, seed, Optional.empty(), thrown.get(0));

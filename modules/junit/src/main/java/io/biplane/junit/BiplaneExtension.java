@@ -39,10 +39,12 @@ public final class BiplaneExtension
             return Stream.of(SeedInvocation.wanted(plan, plan.only().get()));
         }
         Search search = new Search(plan);
-        // What the search finds is known when it is over, and asked for then.
+        // The search comes first, so that a seed has the same number when it is found and when it
+        // is kept (docs/decisions/0318). What it finds is known when it is over, and asked for
+        // then.
         return Stream.of(
-                        plan.corpus().seeds().stream().map(seed -> SeedInvocation.kept(plan, seed)),
                         Stream.of(new SearchInvocation(search)),
+                        search.kept().stream().map(seed -> SeedInvocation.kept(search, seed)),
                         StreamSupport.stream(
                                 () -> search.found().stream()
                                         .map(found -> SeedInvocation.found(search, found))

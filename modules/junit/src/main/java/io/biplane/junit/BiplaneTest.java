@@ -34,7 +34,8 @@ import java.lang.annotation.Target;
  * <p>A seed fails when the test throws, or when something that always has to hold did not: nothing
  * acknowledged is lost, no answer is out of order, Raft and leases are safe. Of each kind of
  * failure one seed is shown, runs again with a full report, and is kept in
- * {@code src/test/biplane}, so that it runs first from then on.
+ * {@code src/test/biplane}, so that it runs from then on, whatever the number of seeds. A seed
+ * whose assumption does not hold is skipped. Each test has the tag {@code biplane}.
  *
  * <p>In {@code junit-platform.properties} or as system properties: {@code biplane.seed} runs one
  * seed alone, {@code biplane.seeds} another number of them, {@code biplane.jobs} several at a time,
@@ -49,7 +50,7 @@ import java.lang.annotation.Target;
 @ExtendWith(BiplaneExtension.class)
 public @interface BiplaneTest {
     /** How many seeds, from 1 on; at least 1. */
-    int seeds() default 10;
+    int seeds() default TestPlan.SEEDS_DEFAULT;
 
     /**
      * Real time after which no further seed begins: {@code 30s}. A test whose budget ends before

@@ -19,4 +19,10 @@ import java.lang.annotation.Target;
 public @interface ExpectedToFail {
     /** Which bug it is: what would be written into an issue's title. */
     String value();
+
+    /**
+     * What the test throws when it shows the bug. A check or an invariant that is broken shows it
+     * too; any other exception is a failure as in any test.
+     */
+    Class<? extends Throwable> throwing() default AssertionError.class;
 }

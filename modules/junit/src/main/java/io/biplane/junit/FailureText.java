@@ -23,9 +23,10 @@ final class FailureText {
 
     private FailureText() {}
 
-    /** What to type to run one seed again. */
+    /** What to type to run one seed again, also where other modules have no such test. */
     static String replay(TestName test, long seed) {
-        return "mvn test -Dtest='" + test.selector() + "' -Dbiplane.seed=" + seed;
+        return "mvn test -Dtest='" + test.selector()
+                + "' -Dsurefire.failIfNoSpecifiedTests=false -Dbiplane.seed=" + seed;
     }
 
     /** What to type to run some of it again. */

@@ -7,8 +7,10 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,20 +26,50 @@ final class Search {
 
     private final TestPlan plan;
     private final Claims claims = new Claims();
-    private List<Found> found = List.of();
+    /** Seeds of the corpus as it was before. */
+    private final List<Long> kept;
+    /** The seeds that failed, in their order; none before it has run. */
+    private List<Found> failed = List.of();
+
     private long startedAt;
 
     Search(TestPlan plan) {
         this.plan = plan;
+        this.kept = plan.corpus().seeds();
     }
 
     TestPlan plan() {
         return plan;
     }
 
-    /** One of each kind, by seed; none before it has run. */
+    List<Long> kept() {
+        return kept;
+    }
+
+    /** The kind of failure that a seed showed; empty when it held, or has not run. */
+    String kindOf(long seed) {
+        return failed.stream()
+                .filter(one -> one.seed() == seed)
+                .map(Found::kind)
+                .findFirst()
+                .orElse("");
+    }
+
+    /**
+     * One of each kind that no kept seed has shown, in the order in which they are kept; known bugs
+     * are not, and come last.
+     */
     List<Found> found() {
-        return found;
+        Map<String, Found> kinds = new LinkedHashMap<>();
+        failed.forEach(one -> kinds.merge(
+                one.kind(),
+                one,
+                (first, next) ->
+                        new Found(first.seed(), first.kind(), first.times() + 1, first.isKnown())));
+        kept.forEach(seed -> kinds.remove(kindOf(seed)));
+        return kinds.values().stream()
+                .sorted(Comparator.comparing(Found::isKnown))
+                .toList();
     }
 
     /** Whether its budget has ended, which what it found may use as well; never without one. */
@@ -50,11 +82,19 @@ final class Search {
         startedAt = System.nanoTime();
         List<TrialResult> results = results(context);
         long tookNanos = System.nanoTime() - startedAt;
-        found = kinds(results);
-        if (plan.knownBug().isEmpty()) {
-            found.forEach(one -> plan.corpus().keep(one.seed(), one.kind()));
-        }
-        context.publishReportEntry("biplane.seeds", results.size() + " of " + plan.seeds());
+        failed = results.stream()
+                .filter(TrialResult::isBroken)
+                .map(one -> new Found(one.seed(), one.kind(), 1, plan.isKnownBug(one)))
+                .toList();
+        found().stream()
+                .filter(one -> !one.isKnown())
+                .forEach(one -> plan.corpus().keep(one.seed(), one.kind()));
+        List<TestAbortedException> skipped =
+                results.stream().flatMap(one -> one.skipped().stream()).toList();
+        context.publishReportEntry(
+                "biplane.seeds",
+                results.size() + " of " + plan.seeds()
+                        + (skipped.isEmpty() ? "" : ", " + skipped.size() + " skipped"));
         if (results.size() < plan.seeds()) {
             throw failure(String.format(
                     java.util.Locale.ROOT,
@@ -64,13 +104,19 @@ final class Search {
                     plan.seeds(),
                     results.size() / (tookNanos / NANOS_PER_SECOND)));
         }
-        if (!found.isEmpty()) {
-            return;
+        if (skipped.size() == results.size()) {
+            throw skipped.get(0);
         }
+        if (failed.isEmpty()) {
+            refuseWhatShowsNothing(results);
+        }
+    }
+
+    private void refuseWhatShowsNothing(List<TrialResult> results) {
         plan.knownBug().ifPresent(bug -> {
-            throw failure(
-                    "none of " + plan.seeds() + " seeds shows what is expected to fail: " + bug
-                            + "; take @ExpectedToFail off if that is mended, else give it more seeds");
+            throw failure("none of " + plan.seeds() + " seeds shows what is expected to fail: "
+                    + bug.value()
+                    + "; take @ExpectedToFail off if that is mended, else give it more seeds");
         });
         List<String> never = claims.neverTrue();
         if (!never.isEmpty()) {
@@ -113,11 +159,11 @@ final class Search {
                 one.get().ifPresent(results::add);
             }
             return results;
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Error error) {
+        } catch (ExecutionException ended) {
+            if (ended.getCause() instanceof Error error) {
                 throw error;
             }
-            throw (RuntimeException) failed.getCause();
+            throw (RuntimeException) ended.getCause();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while seeds ran", stopped);
@@ -131,16 +177,5 @@ final class Search {
         Thread thread = new Thread(task, "biplane-seeds");
         thread.setDaemon(true);
         return thread;
-    }
-
-    private static List<Found> kinds(List<TrialResult> results) {
-        Map<String, Found> kinds = new LinkedHashMap<>();
-        results.stream()
-                .filter(TrialResult::isBroken)
-                .forEach(one -> kinds.merge(
-                        one.kind(),
-                        new Found(one.seed(), one.kind(), 1),
-                        (first, next) -> new Found(first.seed(), first.kind(), first.times() + 1)));
-        return List.copyOf(kinds.values());
     }
 }

@@ -6,11 +6,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Runs a {@link BiplaneTest} with this seed alone, as {@code -Dbiplane.seed} does. */
+/**
+ * Runs a {@link BiplaneTest} with this seed alone, as {@code -Dbiplane.seed} does. Beside
+ * {@code seeds} or {@code budget} it is refused.
+ */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface Seed {
-    /** The seed. */
+    /** The seed, from 0 on. */
     long value();
 }

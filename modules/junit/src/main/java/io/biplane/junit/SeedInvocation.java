@@ -40,13 +40,13 @@ record SeedInvocation(
     }
 
     /** One that failed in an earlier run. */
-    static SeedInvocation kept(TestPlan plan, long seed) {
+    static SeedInvocation kept(Search search, long seed) {
         return new SeedInvocation(
-                plan,
+                search.plan(),
                 new TestPlan.Wanted(seed, Part.WHOLE),
                 "failed before",
-                "",
-                Shrinking.Limit.ofRuns(plan));
+                search.kindOf(seed),
+                Shrinking.Limit.ofRuns(search.plan()));
     }
 
     /** One that failed in this run's search. */
@@ -78,7 +78,7 @@ record SeedInvocation(
         TrialResult result = run.result();
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
-            boolean isKnown = !why.isEmpty() && plan.knownBug().isPresent();
+            boolean isKnown = !why.isEmpty() && plan.isKnownBug(result);
             Shrinking shrinking = new Shrinking(plan, trial, run);
             Part smallest =
                     wanted.part().isWhole() && !isKnown ? shrinking.smallest(limit) : wanted.part();
@@ -91,9 +91,10 @@ record SeedInvocation(
                     : FailureText.of(plan, result, wanted.part(), shrinking.unsure(), folder);
             if (isKnown) {
                 throw new TestAbortedException(
-                        "fails as expected, " + plan.knownBug().get() + "\n" + text);
+                        "fails as expected, " + plan.knownBug().get().value() + "\n" + text);
             }
-            throw new AssertionFailedError(text, result.cause().orElse(null));
+            throw new AssertionFailedError(
+                    text + notTheKnownBug(result), result.cause().orElse(null));
         }
         Attachment.publish(context, folder);
         String replay = FailureText.replay(plan.test(), seed, wanted.part());
@@ -107,6 +108,20 @@ record SeedInvocation(
                     + expected + ") and holds when it runs again: the"
                     + " test depends on something else than its seed, such as static state");
         }
+        result.skipped().ifPresent(assumption -> {
+            throw assumption;
+        });
+    }
+
+    private String notTheKnownBug(TrialResult failed) {
+        return failed.origin()
+                .filter(thrown -> plan.knownBug().isPresent() && !plan.isKnownBug(failed))
+                .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"
+                        + (thrown instanceof AssertionError
+                                ? ".\n"
+                                : "; if it is the bug, say throwing = "
+                                        + thrown.getClass().getSimpleName() + ".class\n"))
+                .orElse("");
     }
 
     private Run reported(Trial trial, Part part, Path folder) {

@@ -11,6 +11,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -18,6 +19,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +40,7 @@ record TestPlan(
         TestScenario scenario,
         SeedRange range,
         Folders folders,
-        Optional<String> knownBug) {
+        Optional<ExpectedToFail> knownBug) {
     /**
      * Which seeds run.
      *
@@ -62,6 +64,9 @@ record TestPlan(
     private static final List<Class<? extends Annotation>> OF_CLUSTERS =
             List.of(Scenario.class, Clients.class, Nodes.class, Compare.class, Swarm.class);
 
+    /** Our choice: a few seconds for a small test. */
+    static final int SEEDS_DEFAULT = 10;
+
     /** Our choice: what a machine runs in a week. */
     private static final int SEEDS_MAX = 1_000_000;
 
@@ -78,6 +83,7 @@ record TestPlan(
                         .flatMap(called -> Arrays.stream(called.getParameterTypes()))
                         .anyMatch(Injected::isWithoutClusters));
         refuseOtherKinds(name, method);
+        refuseSharedInstance(name, name.type());
         BiplaneTest test =
                 AnnotationSupport.findAnnotation(method, BiplaneTest.class).orElseThrow();
         Optional<Seed> seed = AnnotationSupport.findAnnotation(method, Seed.class);
@@ -86,9 +92,7 @@ record TestPlan(
             throw refused(
                     name, "@BiplaneTest(seeds = " + seeds + "): at least one seed has to run");
         }
-        if (seed.filter(one -> one.value() < 0).isPresent()) {
-            throw refused(name, "@Seed(" + seed.get().value() + "): name a whole number from 0 on");
-        }
+        seed.ifPresent(one -> refuseBeside(name, method, one));
         OptionalLong only = Setting.number(context, "biplane.seed", 0, Long.MAX_VALUE);
         return new TestPlan(
                 name,
@@ -104,8 +108,44 @@ record TestPlan(
                                         .orElse("")),
                         budget(name, test.budget())),
                 Folders.of(context),
-                AnnotationSupport.findAnnotation(method, ExpectedToFail.class)
-                        .map(ExpectedToFail::value));
+                AnnotationSupport.findAnnotation(method, ExpectedToFail.class));
+    }
+
+    /**
+     * An annotation that is made of {@link BiplaneTest} says what is usual, and a seed goes first.
+     */
+    private static void refuseBeside(TestName name, Method method, Seed seed) {
+        String own = "@Seed(" + seed.value() + ")";
+        if (seed.value() < 0) {
+            throw refused(name, own + ": name a whole number from 0 on");
+        }
+        BiplaneTest test = method.getAnnotation(BiplaneTest.class);
+        if (test != null && (test.seeds() != SEEDS_DEFAULT || !test.budget().isEmpty())) {
+            throw refused(
+                    name,
+                    own + " and @BiplaneTest("
+                            + (test.budget().isEmpty()
+                                    ? "seeds = " + test.seeds()
+                                    : "budget = \"" + test.budget() + "\"")
+                            + ") contradict: remove one of the two, or look at the seed by"
+                            + " -Dbiplane.seed=" + seed.value());
+        }
+    }
+
+    /** JUnit allows such a method where it has one instance for a class. */
+    private static void refuseSharedInstance(TestName name, Class<?> type) {
+        for (Method once : AnnotationSupport.findAnnotatedMethods(
+                type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {
+            if (!Modifier.isStatic(once.getModifiers())) {
+                throw refused(
+                        name,
+                        "@BeforeAll " + once.getName() + "() prepares an instance that no seed"
+                                + " has, each has its own: make it static, or a @BeforeEach");
+            }
+        }
+        if (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())) {
+            refuseSharedInstance(name, type.getEnclosingClass());
+        }
     }
 
     private static TestScenario scenario(ExtensionContext context, TestName name) {
@@ -208,6 +248,11 @@ record TestPlan(
 
     long budgetNanos() {
         return range.budgetNanos();
+    }
+
+    /** Whether a failure is the bug that the test is there to show. */
+    boolean isKnownBug(TrialResult failed) {
+        return knownBug.filter(failed::shows).isPresent();
     }
 
     /** Seeds that failed once. */

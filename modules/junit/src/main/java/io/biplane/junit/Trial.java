@@ -8,6 +8,7 @@ import io.biplane.junit.shrink.Shrinker.Removable;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.RunningTest;
+import io.biplane.junit.threads.SeedThread;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
@@ -90,6 +91,10 @@ final class Trial {
      * @param folder where a full report is wanted; it exists
      */
     Run run(long seed, Part part, Optional<Path> folder) {
+        return SeedThread.call(plan.test() + ": seed " + seed, () -> runHere(seed, part, folder));
+    }
+
+    private Run runHere(long seed, Part part, Optional<Path> folder) {
         return plan.test().isWithoutClusters()
                 ? new Run(
                         new ActorTrial(plan.test(), body, claims, seed).run(folder),
@@ -194,7 +199,7 @@ final class Trial {
             if (plan.scenario().hasStory()) {
                 run.runUntil(Math.max(run.nowNanos(), run.scenario().horizonNanos()));
             } else if (run.nowNanos() == from && !isCutShort) {
-                thrown = Optional.of(new AssertionError(
+                thrown = Optional.of(new IllegalStateException(
                         "the test lets no time pass, so nothing happened: call run(\"10s\") of an"
                                 + " injected SimClock, or name a @Scenario"));
             }

@@ -1,11 +1,16 @@
 package io.biplane.junit;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.TestName;
+import io.biplane.kernel.sim.RunStopped;
+import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
+
+import org.opentest4j.TestAbortedException;
 
 import java.util.Arrays;
 import java.util.Optional;
@@ -44,9 +49,13 @@ record TrialResult(
                 seed, SwarmRun.Verdict.HELD, "", "", Optional.empty(), Optional.empty());
     }
 
-    /** Of a test that threw. */
+    /** Of a test that threw; an assumption that does not hold is no failure. */
     static TrialResult thrown(
             TestName test, long seed, Optional<RunResult> result, Throwable thrown) {
+        if (thrown instanceof TestAbortedException) {
+            return new TrialResult(
+                    seed, SwarmRun.Verdict.VACUOUS, "", "", result, Optional.of(thrown));
+        }
         String type = thrown.getClass().getSimpleName();
         String place = Arrays.stream(thrown.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(test.type().getName()))
@@ -87,6 +96,30 @@ record TrialResult(
                 ? Optional.empty()
                 : run.flatMap(result -> SeedRun.of(result).failures().stream().findFirst())
                         .map(FailureClass::kind);
+    }
+
+    /** The assumption of the test that did not hold; empty when the seed counts. */
+    Optional<TestAbortedException> skipped() {
+        return cause.filter(TestAbortedException.class::isInstance)
+                .map(TestAbortedException.class::cast);
+    }
+
+    /** What the test or the simulation threw at first; empty when the run came to its end. */
+    Optional<Throwable> origin() {
+        return cause.map(TrialResult::unwrapped);
+    }
+
+    private static Throwable unwrapped(Throwable thrown) {
+        boolean isWrapper = thrown instanceof RunCrashed || thrown instanceof RunStopped;
+        return isWrapper && thrown.getCause() != null ? unwrapped(thrown.getCause()) : thrown;
+    }
+
+    /** Whether this failure may be a known bug, rather than a mistake of the test itself. */
+    boolean shows(ExpectedToFail bug) {
+        return origin().map(thrown -> InvariantViolation.isIn(thrown)
+                        || (bug.throwing().isInstance(thrown)
+                                && !(thrown.getCause() instanceof InvalidScenario)))
+                .orElse(true);
     }
 
     boolean isBroken() {

@@ -13,20 +13,20 @@
  * <p>Entry type: {@link io.biplane.junit.BiplaneTest}. What a test is given is in package
  * {@code sim}.
  *
- * <p>A test has these invocations, in this order: one for each seed that was kept because it failed
- * once; the search, which runs all seeds; one for each kind of failure that the search found. The
- * instance that JUnit makes of a test class is not used: each seed has its own, whose methods are
- * called on the thread that leads the seed's run.
+ * <p>A test has these invocations, in this order: the search, which runs all seeds; one for each
+ * seed that was kept because it failed once; one for each other kind of failure that the search
+ * found. The instance that JUnit makes of a test class is not used: each seed has its own, whose
+ * methods are called on the thread that leads the seed's run.
  *
  * <p>Time is virtual: it passes only while a test calls {@link io.biplane.junit.sim.SimClock#run}
  * or waits for something. The same build, test and seed give the same run, event by event.
  *
  * <p>Methods of injected objects are for the test's own thread; another thread is told so by an
- * {@link java.lang.IllegalStateException}. Durations are written as in scenario files:
- * {@code 250ms}, {@code 10s}, {@code 2m}.
+ * {@link java.lang.IllegalStateException}, and the test fails. Durations are written as in scenario
+ * files: {@code 250ms}, {@code 10s}, {@code 2m}.
  *
  * <p>Left out: real time, real networks, and how anything is simulated.
  *
- * <p>Decisions: docs/decisions/0271, docs/decisions/0275.
+ * <p>Decisions: docs/decisions/0271, docs/decisions/0275, docs/decisions/0318.
  */
 package io.biplane.junit;

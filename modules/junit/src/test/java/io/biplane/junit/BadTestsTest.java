@@ -11,8 +11,10 @@ import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -67,6 +69,45 @@ class BadTestsTest {
         @BiplaneTest
         @RepeatedTest(3)
         void test(SimClock clock) {}
+    }
+
+    static class Parameterized {
+        @BiplaneTest
+        @ParameterizedTest
+        @CsvSource("1")
+        void test(int number) {}
+    }
+
+    static class SeedAndSeeds {
+        @BiplaneTest(seeds = 5)
+        @Seed(3)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+        }
+    }
+
+    static class SeedAndBudget {
+        @BiplaneTest(budget = "5s")
+        @Seed(3)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+        }
+    }
+
+    static class TimelessActors {
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation) {}
+    }
+
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class PreparedOnce {
+        @BeforeAll
+        void prepare() {}
+
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+        }
     }
 
     static class Unknown {
@@ -217,20 +258,6 @@ class BadTestsTest {
         void test(SimClock clock, Chaos chaos) {}
     }
 
-    static class OtherThread {
-        @BiplaneTest(seeds = 1)
-        @RealTimeAllowed("to see what another thread is told")
-        void test(SimClock clock) throws InterruptedException {
-            clock.run("1s");
-            Throwable[] thrown = new Throwable[1];
-            Thread other = new Thread(clock::now, "other");
-            other.setUncaughtExceptionHandler((thread, failure) -> thrown[0] = failure);
-            other.start();
-            other.join();
-            throw new AssertionError(thrown[0]);
-        }
-    }
-
     static Stream<Arguments> tests() {
         return Stream.of(
                 Arguments.of(NoSeeds.class, "@BiplaneTest(seeds = 0): at least one seed"),
@@ -241,6 +268,11 @@ class BadTestsTest {
                 Arguments.of(NoNodes.class, "@Nodes(0)"),
                 Arguments.of(NothingToDraw.class, "@Swarm draws from the faults"),
                 Arguments.of(Repeated.class, "@BiplaneTest and @RepeatedTest contradict"),
+                Arguments.of(Parameterized.class, "@BiplaneTest and @ParameterizedTest contradict"),
+                Arguments.of(SeedAndSeeds.class, "@Seed(3) and @BiplaneTest(seeds = 5) contradict"),
+                Arguments.of(SeedAndBudget.class, "and @BiplaneTest(budget = \"5s\") contradict"),
+                Arguments.of(TimelessActors.class, "lets no time pass"),
+                Arguments.of(PreparedOnce.class, "@BeforeAll prepare() prepares an instance that"),
                 Arguments.of(Unknown.class, "is given no io.biplane.testbed.cluster.SimCluster"),
                 Arguments.of(Timeless.class, "lets no time pass"),
                 Arguments.of(BadStep.class, "n9"),
@@ -258,8 +290,7 @@ class BadTestsTest {
                 Arguments.of(MisspeltKey.class, "@Compare(key = \"clusters.*.versoin\"):1:26: "),
                 Arguments.of(NobodysType.class, "may have parameters of the types SimClock"),
                 Arguments.of(UnitLeftOut.class, "'10' has no unit, write it like 250ms or 10s"),
-                Arguments.of(Namesakes.class, "two tests with @BiplaneTest have this name"),
-                Arguments.of(OtherThread.class, "no simulation runs on thread 'other'"));
+                Arguments.of(Namesakes.class, "two tests with @BiplaneTest have this name"));
     }
 
     /** Once 9,999,999,999 seeds were 1,410,065,407, and more than the memory holds. */

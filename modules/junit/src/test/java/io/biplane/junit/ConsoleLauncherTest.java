@@ -32,7 +32,8 @@ class ConsoleLauncherTest {
     static class Shown {
         @BiplaneTest(seeds = 3)
         void holds(Simulation simulation) {
-            assertThat(simulation.nowNanos()).isNotNegative();
+            simulation.runFor(1);
+            assertThat(simulation.nowNanos()).isPositive();
         }
 
         @BiplaneTest(seeds = 2)
@@ -53,9 +54,15 @@ class ConsoleLauncherTest {
                         "seeds 1 to 3",
                         "seeds 1 to 2",
                         "seed 1: AssertionError at ConsoleLauncherTest.java:",
-                        "mvn test -Dtest='" + Shown.class.getName() + "#fails' -Dbiplane.seed=1",
+                        "mvn test -Dtest='" + Shown.class.getName() + "#fails'"
+                                + " -Dsurefire.failIfNoSpecifiedTests=false -Dbiplane.seed=1",
                         "after 0 ns",
                         "1 tests failed");
+        // Where no folder can be attached, an entry has its path.
+        Path report = folder.resolve("out/" + Shown.class.getName() + ".fails/s1");
+        assertThat(printed.contains("biplane.report = `" + report + "`"))
+                .as(printed)
+                .isEqualTo(version.equals("1.10.5"));
         assertThat(folder.resolve("corpus/" + Shown.class.getName() + ".fails.seeds"))
                 .content()
                 .startsWith("1  AssertionError at ");

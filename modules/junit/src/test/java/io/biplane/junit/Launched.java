@@ -1,8 +1,10 @@
 package io.biplane.junit;
 
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.reporting.FileEntry;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -17,6 +19,8 @@ final class Launched implements TestExecutionListener {
     private final List<String> lines = new ArrayList<>();
     private final List<Throwable> thrown = new ArrayList<>();
     private final List<Path> attached = new ArrayList<>();
+    private final List<TestIdentifier> nodes = new ArrayList<>();
+    private final List<String> entries = new ArrayList<>();
 
     private Launched() {}
 
@@ -27,9 +31,14 @@ final class Launched implements TestExecutionListener {
      * @param settings name and value by turns
      */
     static Launched run(Class<?> tests, Path folder, String... settings) {
+        return run(DiscoverySelectors.selectClass(tests), folder, settings);
+    }
+
+    /** Runs what is selected, such as one node of an earlier run. */
+    static Launched run(DiscoverySelector tests, Path folder, String... settings) {
         Launched launched = new Launched();
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(tests))
+                .selectors(tests)
                 .configurationParameter(
                         "junit.platform.reporting.output.dir",
                         folder.resolve("junit").toString())
@@ -44,17 +53,39 @@ final class Launched implements TestExecutionListener {
     }
 
     @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
         boolean isFailure = result.getStatus() != TestExecutionResult.Status.SUCCESSFUL;
         if (test.isTest() || isFailure) {
             lines.add(result.getStatus().name().toLowerCase(java.util.Locale.ROOT) + " "
                     + test.getDisplayName());
+            nodes.add(test);
         }
         result.getThrowable().ifPresent(thrown::add);
     }
 
     @Override
-    public void fileEntryPublished(TestIdentifier test, FileEntry file) {
+    public synchronized void executionSkipped(TestIdentifier test, String reason) {
+        lines.add("skipped " + reason);
+        nodes.add(test);
+    }
+
+    @Override
+    public synchronized void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        entry.getKeyValuePairs().forEach((key, value) -> entries.add(key + "=" + value));
+    }
+
+    /** {@code biplane.seeds=3 of 3}: what tests have published. */
+    List<String> entries() {
+        return entries;
+    }
+
+    /** What each of {@link #lines} is about. */
+    List<TestIdentifier> nodes() {
+        return nodes;
+    }
+
+    @Override
+    public synchronized void fileEntryPublished(TestIdentifier test, FileEntry file) {
         attached.add(file.getPath());
     }
 

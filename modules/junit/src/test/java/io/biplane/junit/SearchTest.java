@@ -44,7 +44,8 @@ class SearchTest {
         String message = first.messages().get(0);
         assertThat(message)
                 .startsWith("mvn test -Dtest='io.biplane.junit.SearchTest$Dies"
-                        + "#second_node_lives' -Dbiplane.seed=")
+                        + "#second_node_lives' -Dsurefire.failIfNoSpecifiedTests=false"
+                        + " -Dbiplane.seed=")
                 .contains("Expecting value to be true", "What happened", "report.html");
         String report = message.substring(message.lastIndexOf("report  ") + 8).strip();
         assertThat(Path.of(report)).content().contains("-Dbiplane.seed=");
@@ -56,8 +57,8 @@ class SearchTest {
 
         String seed = first.lines().get(1).split("[ :]+")[2];
         assertThat(Launched.run(Dies.class, folder).lines())
-                .first()
-                .isEqualTo("failed seed " + seed + ": failed before");
+                .containsExactly(
+                        "successful seeds 1 to 4", "failed seed " + seed + ": failed before");
         assertThat(Files.list(folder.resolve("corpus"))).hasSize(1);
 
         assertThat(Launched.run(Dies.class, folder, "biplane.seed", seed).lines())

@@ -1,10 +1,12 @@
 /**
  * What can be told about a test from its byte code, before it runs.
  *
- * <p>Entry type: {@link io.biplane.junit.bytecode.RealTimeUse}.
+ * <p>Entry type: {@link io.biplane.junit.bytecode.RealTimeUse}. A call of a method that may be
+ * overridden goes to each class of which the code that is reached makes an instance; only where
+ * there is none, to the class that the call names. Of such an instance, all that a library may call
+ * is reached too. This is rapid type analysis (Bacon and Sweeney, OOPSLA 1996).
  *
- * <p>Left out: libraries, and calls by reflection. Which of several implementations an interface's
- * method has is not followed.
+ * <p>Left out: jars other than the test's own, Biplane itself, and calls by reflection.
  *
  * <p>Decisions: docs/decisions/0271.
  */

@@ -2,11 +2,11 @@ package io.biplane.junit.instance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExecutableInvoker;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.opentest4j.TestAbortedException;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -28,7 +28,7 @@ public final class TestBody {
     /**
      * Makes an instance, calls what comes before the test, the test, and what comes after it.
      *
-     * @return what was thrown first
+     * @return what was thrown first; an assumption that does not hold only when nothing failed
      */
     public Optional<Throwable> run() {
         List<Throwable> thrown = new ArrayList<>();
@@ -49,7 +49,10 @@ public final class TestBody {
                         () -> call(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP));
             }
         }
-        return thrown.stream().findFirst();
+        return thrown.stream()
+                .filter(one -> !(one instanceof TestAbortedException))
+                .findFirst()
+                .or(() -> thrown.stream().findFirst());
     }
 
     /** Anything a test throws is its failure. */
@@ -70,11 +73,6 @@ public final class TestBody {
     /** The test's instance last; before it those of the classes around it. */
     private List<Object> instances() {
         List<Object> known = context.getRequiredTestInstances().getAllInstances();
-        if (context.getTestInstanceLifecycle()
-                .filter(Lifecycle.PER_CLASS::equals)
-                .isPresent()) {
-            return known;
-        }
         List<Object> made = new ArrayList<>();
         for (Object one : known) {
             Constructor<?> constructor = one.getClass().getDeclaredConstructors()[0];

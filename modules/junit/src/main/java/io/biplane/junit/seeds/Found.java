@@ -6,5 +6,6 @@ package io.biplane.junit.seeds;
  * @param seed the first that showed it
  * @param kind the same for all seeds that failed in that way
  * @param times seeds that did
+ * @param isKnown whether it is the bug that the test is there to show
  */
-public record Found(long seed, String kind, int times) {}
+public record Found(long seed, String kind, int times, boolean isKnown) {}

@@ -1,6 +1,7 @@
 package io.biplane.junit.sim;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.junit.threads.Confined;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.history.HistoryEvent;
 
@@ -55,7 +56,7 @@ public final class Injected {
      */
     public static Object of(Class<?> type) {
         if (TYPES.contains(type)) {
-            return ALL.get(TYPES.indexOf(type));
+            return Confined.of(type, ALL.get(TYPES.indexOf(type)));
         }
         Simulation simulation = RunningTest.simulationOrNull();
         return type == Simulation.class || simulation == null

@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.TestTrace;
+import io.biplane.junit.threads.SeedThread;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
@@ -98,11 +99,7 @@ public final class RunningTest {
     static RunningTest here() {
         RunningTest test = HERE.get();
         if (test == null) {
-            throw new IllegalStateException("no simulation runs on thread '"
-                    + Thread.currentThread().getName()
-                    + "': use what a @BiplaneTest is given in the"
-                    + " test itself, in @BeforeEach or @AfterEach, on the thread they are called on;"
-                    + " in a constructor it can only be kept");
+            throw SeedThread.noRunHere();
         }
         return test;
     }

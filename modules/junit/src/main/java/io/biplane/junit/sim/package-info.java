@@ -7,8 +7,8 @@
  * field.
  *
  * <p>Methods are for the test's own thread; another thread is told so by an
- * {@link java.lang.IllegalStateException}. Durations are written as in scenario files:
- * {@code 250ms}, {@code 10s}, {@code 2m}.
+ * {@link java.lang.IllegalStateException}, and the test fails. Durations are written as in scenario
+ * files: {@code 250ms}, {@code 10s}, {@code 2m}.
  *
  * <p>Left out: who makes runs, and what becomes of them.
  *

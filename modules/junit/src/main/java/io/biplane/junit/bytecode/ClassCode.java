@@ -1,0 +1,178 @@
+package io.biplane.junit.bytecode;
+
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the methods of one class refer to.
+ *
+ * @param parents the class that it extends, then its interfaces; all names as in byte code
+ * @param methods by name and descriptor: {@code run()V}
+ */
+record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
+    /**
+     * One method.
+     *
+     * @param access its flags
+     * @param references none where real time is allowed
+     */
+    record Code(int access, List<Reference> references) {
+        boolean is(int flags) {
+            return (access & flags) != 0;
+        }
+    }
+
+    /** How code refers to a class. */
+    enum Kind {
+        /** Calls a method that is known before it runs. */
+        DIRECT,
+        /** Calls a method that may be overridden. */
+        VIRTUAL,
+        /** Makes an instance. */
+        NEW,
+        /** Reads or writes a static field. */
+        FIELD
+    }
+
+    /**
+     * One instruction.
+     *
+     * @param method name and descriptor; empty where none is called
+     * @param place file and line
+     */
+    record Reference(Kind kind, String owner, String method, String place) {}
+
+    /** @param allowed descriptor of the annotation of what is not to be read */
+    static ClassCode read(byte[] bytes, String allowed) {
+        ClassReader reader = new ClassReader(bytes);
+        List<String> parents = new ArrayList<>();
+        Optional.ofNullable(reader.getSuperName()).ifPresent(parents::add);
+        parents.addAll(List.of(reader.getInterfaces()));
+        ClassCode code = new ClassCode(reader.getClassName(), parents, new LinkedHashMap<>());
+        reader.accept(new Reading(code, allowed), ClassReader.SKIP_FRAMES);
+        return code;
+    }
+
+    /** Reads a class. */
+    private static final class Reading extends ClassVisitor {
+        private final ClassCode code;
+        private final String allowed;
+        private String file;
+        private boolean isAllowed;
+
+        Reading(ClassCode code, String allowed) {
+            super(Opcodes.ASM9);
+            this.code = code;
+            this.allowed = allowed;
+            this.file = code.name();
+        }
+
+        @Override
+        public void visitSource(String source, String debug) {
+            file = source == null ? file : source;
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            isAllowed |= descriptor.equals(allowed);
+            return null;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] thrown) {
+            List<Reference> references = new ArrayList<>();
+            code.methods().put(name + descriptor, new Code(access, references));
+            return isAllowed ? null : new Body(references, file, allowed);
+        }
+    }
+
+    /** Reads one method. */
+    private static final class Body extends MethodVisitor {
+        private final List<Reference> references;
+        private final String file;
+        private final String allowed;
+        private int line;
+        private boolean isAllowed;
+
+        Body(List<Reference> references, String file, String allowed) {
+            super(Opcodes.ASM9);
+            this.references = references;
+            this.file = file;
+            this.allowed = allowed;
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            isAllowed |= descriptor.equals(allowed);
+            return null;
+        }
+
+        @Override
+        public void visitLineNumber(int number, Label start) {
+            line = number;
+        }
+
+        @Override
+        public void visitTypeInsn(int opcode, String type) {
+            if (opcode == Opcodes.NEW) {
+                add(Kind.NEW, type, "");
+            }
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
+                add(Kind.FIELD, owner, "");
+            }
+        }
+
+        @Override
+        public void visitMethodInsn(
+                int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            boolean isDirect = opcode == Opcodes.INVOKESTATIC || opcode == Opcodes.INVOKESPECIAL;
+            add(isDirect ? Kind.DIRECT : Kind.VIRTUAL, owner, name + descriptor);
+        }
+
+        @Override
+        public void visitInvokeDynamicInsn(
+                String name, String descriptor, Handle bootstrap, Object... arguments) {
+            for (Object argument : arguments) {
+                if (argument instanceof Handle handle
+                        && handle.getTag() >= Opcodes.H_INVOKEVIRTUAL) {
+                    add(handle);
+                }
+            }
+        }
+
+        /** A lambda or a reference to a method counts as called where it is written. */
+        private void add(Handle handle) {
+            if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
+                add(Kind.NEW, handle.getOwner(), "");
+            }
+            boolean isVirtual = handle.getTag() == Opcodes.H_INVOKEVIRTUAL
+                    || handle.getTag() == Opcodes.H_INVOKEINTERFACE;
+            add(
+                    isVirtual ? Kind.VIRTUAL : Kind.DIRECT,
+                    handle.getOwner(),
+                    handle.getName() + handle.getDesc());
+        }
+
+        private void add(Kind kind, String owner, String method) {
+            if (!isAllowed) {
+                references.add(new Reference(kind, owner, method, file + ":" + line));
+            }
+        }
+    }
+}

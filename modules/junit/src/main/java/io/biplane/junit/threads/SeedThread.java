@@ -1,0 +1,155 @@
+package io.biplane.junit.threads;
+
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The thread of one run. Other threads tell it when they have used what is its own. */
+public final class SeedThread {
+    /**
+     * A thread that was told to end is waited for so often, and so long each time. Our choice:
+     * enough on a busy machine, and a pause of the whole process uses up one wait alone.
+     */
+    private static final int WAITS = 20;
+
+    private static final long WAIT_MILLIS = 100;
+
+    /** Groups that no run has. They are used again because Java 17 never forgets one. */
+    private static final Queue<Group> FREE = new ConcurrentLinkedQueue<>();
+
+    private final Group group;
+    private final Thread thread;
+    /** What the first other thread that called was told. */
+    private final AtomicReference<IllegalStateException> foreignCall = new AtomicReference<>();
+
+    /** A run's thread, and all that were started by a thread of the group. */
+    private static final class Group extends ThreadGroup {
+        /** The run that has it; empty while it is free. */
+        private volatile Optional<SeedThread> run = Optional.empty();
+
+        Group() {
+            super("biplane-seed");
+        }
+    }
+
+    private SeedThread(Group group, Runnable task) {
+        this.group = group;
+        this.thread = new Thread(group, task, "biplane-seed");
+        // What it starts is a daemon only where somebody says so.
+        thread.setDaemon(false);
+    }
+
+    /**
+     * Does one run on a thread of its own, and waits for it.
+     *
+     * @param what test and seed, for messages
+     * @throws ExtensionConfigurationException when another thread has called into the run, or one
+     *     that the run has started is still there
+     */
+    public static <T> T call(String what, Supplier<T> run) {
+        FutureTask<T> task = new FutureTask<>(run::get);
+        SeedThread own =
+                new SeedThread(Optional.ofNullable(FREE.poll()).orElseGet(Group::new), task);
+        own.group.run = Optional.of(own);
+        own.thread.start();
+        try {
+            T result = task.get();
+            own.end(what);
+            return result;
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) failed.getCause();
+        } catch (InterruptedException stopped) {
+            own.thread.interrupt();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("stopped while " + what + " ran", stopped);
+        }
+    }
+
+    private void end(String what) throws InterruptedException {
+        thread.join();
+        List<Thread> left = leftBehind();
+        group.run = Optional.empty();
+        if (left.isEmpty()) {
+            FREE.add(group);
+        }
+        IllegalStateException call = foreignCall.get();
+        if (call != null) {
+            throw new ExtensionConfigurationException(
+                    what + " is called from another thread: " + call.getMessage(), call);
+        }
+        if (!left.isEmpty()) {
+            throw new ExtensionConfigurationException(what + " leaves threads behind: "
+                    + left.stream()
+                            .map(one -> "'" + one.getName() + "'")
+                            .sorted()
+                            .collect(Collectors.joining(", "))
+                    + "; end them in the test or in @AfterEach, or make daemons of those that"
+                    + " all seeds share");
+        }
+    }
+
+    private List<Thread> leftBehind() throws InterruptedException {
+        List<Thread> left = members();
+        for (int waits = 0; !left.isEmpty() && waits < WAITS; ) {
+            left.get(0).join(WAIT_MILLIS);
+            waits += left.get(0).isAlive() ? 1 : 0;
+            left = members();
+        }
+        return left;
+    }
+
+    private List<Thread> members() {
+        Thread[] all = new Thread[group.activeCount() + 1];
+        return Arrays.stream(all, 0, group.enumerate(all))
+                .filter(one -> !one.isDaemon())
+                .toList();
+    }
+
+    /** The run whose thread this is. */
+    static Optional<SeedThread> current() {
+        return ofGroup().filter(run -> run.thread == Thread.currentThread());
+    }
+
+    /** The run that has started this thread; a daemon may be left from an earlier one. */
+    private static Optional<SeedThread> ofGroup() {
+        Thread here = Thread.currentThread();
+        return !here.isDaemon() && here.getThreadGroup() instanceof Group group
+                ? group.run
+                : Optional.empty();
+    }
+
+    /** What a thread that leads no run is told. The run that has started it fails by that. */
+    public static IllegalStateException noRunHere() {
+        return ofGroup()
+                .filter(run -> run.thread != Thread.currentThread())
+                .map(SeedThread::calledFromHere)
+                .orElseGet(SeedThread::complaint);
+    }
+
+    /** What this thread is told for calling into the run, which fails by that. */
+    IllegalStateException calledFromHere() {
+        IllegalStateException complaint = complaint();
+        foreignCall.compareAndSet(null, complaint);
+        return complaint;
+    }
+
+    private static IllegalStateException complaint() {
+        return new IllegalStateException("no simulation runs on thread '"
+                + Thread.currentThread().getName()
+                + "': use what a @BiplaneTest is given in the"
+                + " test itself, in @BeforeEach or @AfterEach, on the thread they are called on;"
+                + " in a constructor it can only be kept");
+    }
+}
