@@ -10,7 +10,7 @@ import io.biplane.junit.sim.SimClock;
 
 /** Clocks within what is allowed, and beyond. */
 class ClocksTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void clocks_may_differ_by_less_than_their_limit(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         chaos.inject("clock_jump: { node: n1, by: 150ms }");
@@ -20,11 +20,20 @@ class ClocksTest {
         assertThat(load.errors()).isZero();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_node_with_a_clock_beyond_the_limit_ends_itself(
             Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.inject("clock_jump: { node: n3, by: 2s }");
         clock.await(() -> !cluster.node("n3").isRunning()).within("30s");
+        assertThat(cluster.node("n1").isRunning()).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_whose_clock_runs_away_ends_itself(Cluster cluster, Chaos chaos, SimClock clock) {
+        chaos.inject("clock_skew: { node: n3, drift: 300000ppm }");
+        clock.run("1s");
+        assertThat(cluster.node("n3").isRunning()).isTrue();
+        clock.await(() -> !cluster.node("n3").isRunning()).within("10s");
         assertThat(cluster.node("n1").isRunning()).isTrue();
     }
 }

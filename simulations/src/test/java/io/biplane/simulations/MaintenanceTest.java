@@ -17,7 +17,7 @@ import java.util.List;
 class MaintenanceTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_drain_loses_no_operation(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Fault drain = chaos.drain("leaseholder(main.kv)");
         clock.await(drain::isOver).within("60s");
@@ -26,7 +26,7 @@ class MaintenanceTest {
         assertThat(load.errors()).isZero();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void nodes_restart_one_after_another(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         for (String node : NODES) {
             Fault drain = chaos.drain(node);
@@ -39,7 +39,7 @@ class MaintenanceTest {
         assertThat(load.errors()).isZero();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     @Scenario(set = "clusters.*.version=23.2")
     void a_rolling_upgrade_is_finalized_by_itself(
             Cluster cluster, Chaos chaos, VirtualCluster main, SimClock clock) {

@@ -15,7 +15,7 @@ import java.time.Duration;
 
 /** Nodes that do not hear each other, or hear each other late. */
 class NetworkFailuresTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void the_majority_goes_on_without_a_leaseholder(Cluster cluster, Chaos chaos, SimClock clock) {
         String cutOff = cluster.node("leaseholder(main.kv)").name();
         chaos.partition(cutOff, "others");
@@ -24,7 +24,7 @@ class NetworkFailuresTest {
                 .within("15s");
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void nobody_serves_without_a_majority(Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.isolate("[n1, n2, n3]");
         clock.run("12s");
@@ -33,14 +33,14 @@ class NetworkFailuresTest {
         clock.await(() -> cluster.hasLeaseholder("main.kv")).within("20s");
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_node_that_only_speaks_is_replaced(Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.inject("one_way: { from: others, to: leaseholder(main.kv) }");
         clock.run("20s");
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     @Nodes(5)
     void five_nodes_in_a_ring_serve(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Fault ring = chaos.inject("partition_ring: all_nodes");
@@ -52,11 +52,29 @@ class NetworkFailuresTest {
         assertThat(load.since(healed).acknowledged()).isPositive();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void lost_packets_cost_time_and_nothing_else(Chaos chaos, Load load, SimClock clock) {
         chaos.inject("slow_network: { from: n1, to: others, loss: 20% }");
         clock.run("10s");
         assertThat(load.errors()).isZero();
         Expect.sometimes(load.slowest().toMillis() > 100, "an answer was late");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void held_packets_are_answered_as_soon_as_they_are_let_go(
+            Chaos chaos, Load load, SimClock clock) {
+        chaos.inject("hold_packets: { from: leaseholder(main.kv) }, for: 1s");
+        clock.run("1500ms");
+        assertThat(load.slowest()).isBetween(Duration.ofMillis(700), Duration.ofMillis(1100));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void connections_that_a_firewall_forgot_are_made_anew(Chaos chaos, Load load, SimClock clock) {
+        chaos.inject("drop_connections: { from: leaseholder(main.kv) }");
+        clock.run("1s");
+        Duration later = clock.now();
+        clock.await(() -> load.since(later).acknowledged() > 20).within("15s");
+        assertThat(load.slowest()).isGreaterThan(Duration.ofSeconds(1));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Compare;
+import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
@@ -14,7 +15,7 @@ import java.time.Duration;
 
 /** Nodes that die, lose power, stand still, or are slow. */
 class NodeFailuresTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     @Compare(
             key = "clusters.*.version",
             values = {"24.1", "25.2"})
@@ -26,7 +27,7 @@ class NodeFailuresTest {
         assertThat(load.unavailable()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(9));
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_follower_is_not_missed(Chaos chaos, Load load, SimClock clock) {
         clock.run("2s");
         Duration before = clock.now();
@@ -35,7 +36,7 @@ class NodeFailuresTest {
         assertThat(load.since(before).unavailable()).isLessThan(Duration.ofSeconds(2));
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void everything_acknowledged_survives_a_blackout(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         clock.run("2s");
@@ -49,7 +50,7 @@ class NodeFailuresTest {
         assertThat(load.since(back).acknowledged()).isPositive();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_leaseholder_that_stood_still_serves_nothing_old(
             Cluster cluster, Chaos chaos, SimClock clock) {
         Fault pause = chaos.pause("leaseholder(main.kv)");
@@ -60,7 +61,7 @@ class NodeFailuresTest {
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_full_disk_ends_its_node_alone(Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.inject("disk_full: n2");
         clock.run("10s");
@@ -69,7 +70,7 @@ class NodeFailuresTest {
         assertThat(cluster.node("n3").isLive()).isTrue();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void slow_syncs_of_a_follower_slow_nobody(Chaos chaos, Load load, SimClock clock) {
         Duration before = clock.now();
         chaos.inject("slow_disk: { node: follower(main.kv), sync: 100ms }");
@@ -77,7 +78,7 @@ class NodeFailuresTest {
         assertThat(load.since(before).p99()).isLessThan(Duration.ofMillis(100));
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_node_that_dies_again_and_again_harms_no_other(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         for (int i = 0; i < 4; i++) {
@@ -90,10 +91,51 @@ class NodeFailuresTest {
         assertThat(load.acknowledged()).isPositive();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_slow_processor_slows_its_own_clients(Chaos chaos, Load load, SimClock clock) {
         chaos.inject("slow_cpu: { node: leaseholder(main.kv), factor: 50 }");
         clock.run("5s");
         assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_stuck_replica_keeps_its_lease_and_its_clients_waiting(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        chaos.inject("stall_actor: { node: " + holder + ", actor: replica(main.kv) }, for: 1s");
+        clock.run("2s");
+        assertThat(load.slowest()).isGreaterThan(Duration.ofMillis(900));
+        assertThat(load.errors()).isZero();
+        assertThat(cluster.node("leaseholder(main.kv)").name()).isEqualTo(holder);
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = {"clusters.*.nodes=1", "clusters.*.cores=4"})
+    void work_queues_up_at_the_last_core(Chaos chaos, Load load, SimClock clock) {
+        chaos.inject("slow_cpu: { node: n1, factor: 100 }");
+        clock.run("1s");
+        Duration withFour = load.slowest();
+        chaos.inject("lose_cores: { node: n1, cores: 3 }, for: 2s");
+        clock.run("3s");
+        assertThat(load.slowest()).isGreaterThan(withFour.multipliedBy(2));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void clients_feel_each_collection_of_garbage(Chaos chaos, Load load, SimClock clock) {
+        chaos.inject(
+                "heap_pressure: { node: leaseholder(main.kv), pause: 300ms, interval: 200ms }");
+        clock.run("1500ms");
+        assertThat(load.slowest()).isBetween(Duration.ofMillis(200), Duration.ofSeconds(1));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_that_is_stopped_hands_its_leases_over(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        chaos.inject("stop: " + holder);
+        clock.await(() -> !cluster.node(holder).isRunning()).within("60s");
+        assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
     }
 }

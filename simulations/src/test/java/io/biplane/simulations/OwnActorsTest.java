@@ -47,7 +47,7 @@ class OwnActorsTest {
         }));
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void each_sale_is_booked_once(Simulation simulation, SimClock clock) {
         ActorRef<Sale> till = simulation.addHost("till", HostSpec.defaults()).boot(host -> till());
         simulation.addHost("shop", HostSpec.defaults()).boot(host -> shop(till, 10));

@@ -27,7 +27,7 @@ class RandomSqlTest {
         sql.execute("CREATE TABLE stock (id INT8 PRIMARY KEY, count INT8 NOT NULL)");
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_table_is_a_map(Sql sql, SimRandom random) {
         for (int i = 0; i < STATEMENTS; i++) {
             change(sql, random);
@@ -36,12 +36,12 @@ class RandomSqlTest {
     }
 
     /** Seen to fail while NULL came as a value of Biplane's own. */
-    @BiplaneTest(seeds = 1)
+    @BiplaneTest(seeds = 2)
     void what_is_null_in_sql_is_null(Sql sql) {
         assertThat(sql.query("SELECT max(id) FROM stock").get(0)).containsExactly((Object) null);
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_table_is_a_map_whatever_node_dies(
             Sql sql, SimRandom random, Chaos chaos, SimClock clock) {
         for (int round = 0; round < 3; round++) {

@@ -11,7 +11,7 @@ import io.biplane.junit.sim.SimClock;
 
 /** Tests of scenario files: what is expected stands there, or here, or in both. */
 class ScenarioFilesTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     @Scenario("two-clusters.yaml")
     void a_cluster_does_not_feel_the_end_of_another(Cluster east, SimClock clock) {
         clock.run("9s");
@@ -20,7 +20,7 @@ class ScenarioFilesTest {
         assertThat(east.load("orders").errors()).isZero();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     @Swarm
     @Scenario("any-faults.yaml")
     void clients_are_served_after_any_fault(Load load, SimClock clock) {

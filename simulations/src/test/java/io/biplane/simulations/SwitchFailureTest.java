@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /** After "A Byzantine failure in the real world": six hours of elections. */
 class SwitchFailureTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void two_of_three_replicas_apart_do_not_take_turns_at_leading(
             Chaos chaos, Load load, SimClock clock) {
         Duration before = clock.now();

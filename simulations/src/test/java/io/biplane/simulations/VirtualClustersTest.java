@@ -13,7 +13,7 @@ import java.util.List;
 
 /** The control plane owns virtual clusters, and they know nothing of each other. */
 class VirtualClustersTest {
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_virtual_cluster_sees_itself_alone(Cluster cluster, Sql sql) {
         Sql system = cluster.virtualCluster("system").sql();
         assertThat(system.query("SHOW VIRTUAL CLUSTERS")).hasSizeGreaterThanOrEqualTo(2);
@@ -21,7 +21,7 @@ class VirtualClustersTest {
         assertThat(system.refusal("SELECT * FROM kv")).isEqualTo("42P01");
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_server_that_fails_comes_back_and_harms_nobody_else(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         chaos.inject("crash_sql_server: { node: all_nodes }");
@@ -32,7 +32,7 @@ class VirtualClustersTest {
         assertThat(load.acknowledged()).isPositive();
     }
 
-    @BiplaneTest
+    @BiplaneTest(seeds = 2)
     void a_stopped_virtual_cluster_serves_when_it_is_started_again(
             Cluster cluster, Sql sql, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();

@@ -1,0 +1,76 @@
+package io.biplane.simulations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Scenario;
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
+
+import java.util.List;
+
+/** Disks that are lost, refuse, lie or rot: their node ends rather than say what is not so. */
+class DiskFailuresTest {
+    @BiplaneTest(seeds = 1)
+    void rows_outlive_the_disk_of_a_follower(Cluster cluster, Chaos chaos, Sql sql) {
+        sql.execute("CREATE TABLE orders (id INT PRIMARY KEY)");
+        sql.execute("INSERT INTO orders VALUES (7)");
+        String follower = cluster.node("follower(main.kv)").name();
+        chaos.inject("wipe: " + follower);
+        assertThat(cluster.node(follower).isRunning()).isFalse();
+        assertThat(sql.query("SELECT id FROM orders")).containsExactly(List.of(7L));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_ends_at_the_first_sync_that_fails(Cluster cluster, Chaos chaos, SimClock clock) {
+        String follower = cluster.node("follower(main.kv)").name();
+        chaos.inject("sync_error: " + follower);
+        clock.await(() -> !cluster.node(follower).isRunning()).within("1s");
+        assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+    }
+
+    /** The node may end before it is ready, so that its start is never over. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "strict=false")
+    void a_node_that_forgot_what_it_acknowledged_ends_itself(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        String follower = cluster.node("follower(main.kv)").name();
+        chaos.inject("lost_sync: " + follower);
+        clock.run("500ms");
+        chaos.inject("power_off: " + follower + ", for: 100ms");
+        clock.await(() -> cluster.node(follower).isRunning()).within("1s");
+        clock.await(() -> !cluster.node(follower).isRunning()).within("10s");
+        assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_starts_from_a_log_whose_end_is_torn(Cluster cluster, Chaos chaos, SimClock clock) {
+        String follower = cluster.node("follower(main.kv)").name();
+        chaos.inject("torn_tail: " + follower);
+        Fault stall = chaos.stallDisk(follower);
+        clock.run("500ms");
+        Fault outage = chaos.powerOff(follower);
+        stall.heal();
+        outage.heal();
+        clock.await(outage::isOver).within("10s");
+        clock.run("500ms");
+        assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_does_not_start_from_a_log_that_has_rotted(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        String follower = cluster.node("follower(main.kv)").name();
+        for (int bit = 0; bit < 20; bit++) {
+            chaos.inject("damage_disk: { node: " + follower + ", store: log }");
+        }
+        chaos.kill(follower);
+        Fault restart = chaos.inject("restart: { node: " + follower + ", expect_error: damaged }");
+        clock.await(restart::isOver).within("5s");
+        assertThat(cluster.node(follower).isRunning()).isFalse();
+        assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+    }
+}
