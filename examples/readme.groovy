@@ -1,20 +1,47 @@
-import groovy.json.JsonSlurper
+import groovy.xml.XmlSlurper
 
-// A README shows what its project's tests have said: broken checks, and what actors said to each other if it shows that at all.
-new File(basedir, 'target/projects').eachDir { project ->
-    def said = new File(project, 'target/biplane')
-    if (said.exists()) {
-        def readme = new File(project, 'README.md').text
-        if (readme.contains('What happened, with every draw as mild')) {
-            said.traverse(nameFilter: 'mildest.txt') { story ->
-                assert readme.contains(story.text) : "$project does not show $story"
-            }
-        }
-        said.traverse(nameFilter: 'results.json') { results ->
-            new JsonSlurper().parse(results).variants*.checks.flatten().findAll { it.outcome == 'broken' }.each {
-                def line = "${it.name}: ${it.detail}"
-                assert readme.contains(line) : "$project does not show '$line'"
-            }
-        }
-    }
+// Runs after each project: what Surefire reports of it is what its README says. The folder is not told, and is the one whose log is written now.
+def project = new File(basedir, 'target/projects').listFiles().findAll { new File(it, 'build.log').exists() }.max { new File(it, 'build.log').lastModified() }
+def log = new File(project, 'build.log').getText('UTF-8')
+def readme = new File(project, 'README.md').getText('UTF-8')
+def suites = new File(project, 'target/surefire-reports').listFiles().findAll { it.name ==~ /TEST-.*\.xml/ }.collect { new XmlSlurper().parse(it) }
+def cases = suites.collectMany { it.testcase.list() }
+def invoker = new Properties()
+if (new File(project, 'invoker.properties').exists()) {
+    new File(project, 'invoker.properties').withReader { invoker.load(it) }
+}
+
+// Tests were found, as many as it says.
+def count = readme.find(/(?m)^Tests run: .*$/)
+assert count : "$project does not say how many tests it has"
+assert log.readLines().any { it.endsWith("] $count") } : "$project did not come to '$count'"
+
+// Each chaos test is in the report by its name, and the search is its first invocation.
+def tests = []
+new File(project, 'src/test/java').traverse(nameFilter: ~/.*\.java/) { source ->
+    (source.getText('UTF-8') =~ /(?s)@BiplaneTest\b.*?void (\w+)\(/).each { tests << it[1] }
+}
+assert tests : "$project has no chaos test"
+def again = invoker.getProperty('invoker.goals.2')
+tests.findAll { !again || again.contains("#$it ") }.each { test ->
+    assert cases.any { it.@name.text() ==~ /$test\(.*\)\[1]/ } : "$project does not report $test"
+}
+
+// A known bug is shown by a command, and below it by what its failure says.
+def shown = (readme =~ /(?s)```\n(mvn test -Dtest=[^\n]*)\n```\n\n```\n(.*?)```/).collect { [command: it[1], said: it[2]] }
+def messages = cases.collectMany { (it.skipped.list() + it.failure.list())*.text() }
+assert shown.size() == messages.size() : "$project shows ${shown.size()} failures, and has ${messages.size()}"
+shown.each { failure ->
+    assert messages.any { it.contains("${failure.command}\n${failure.said}") } : "$project shows\n${failure.said}and says\n$messages"
+}
+
+// Where the build has typed that command too, the report is of that run, and the seed is red.
+if (again) {
+    assert shown*.command*.replace("'", '') == ["mvn $again".toString()] : "$project shows another command than '$again'"
+    assert cases.collect { it.failure.size() } == [1] : "$project does not fail by '$again'"
+}
+
+if (invoker.getProperty('invoker.goals', '').contains('-DforkCount')) {
+    def forks = suites.collect { suite -> suite.'**'.find { it.@name == 'sun.java.command' }.@value.text() }
+    assert forks.toSet().size() > 1 : "$project ran in one JVM"
 }
