@@ -4,24 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.Arrays;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** What the page on chaos tests shows is what the build builds as a stranger's project. */
 class ChaosTestsPageTest {
     private static final String EXAMPLE = "examples/chaos-test/";
 
+    /** A line with a file's name, and a block with its text. */
+    private static final Pattern FILE =
+            Pattern.compile("\\n`([^`\\n]+)`:\\n\\n```\\w+\\n(.*?\\n)```\\n", Pattern.DOTALL);
+
+    /** Whoever makes the files that the page names in an empty folder has the example. */
     @Test
-    void shows_the_example_whole() {
+    void shows_each_file_of_the_example_whole_and_by_its_name() {
         TreeMap<String, String> texts = RepositoryText.all();
-        String page = texts.get("docs/chaos-tests.md");
-        assertThat(page).contains(texts.get(EXAMPLE + "src/test/java/shop/OrdersTest.java"));
-        String[] dependencies = texts.get(EXAMPLE + "pom.xml")
-                .lines()
-                .filter(line -> line.contains("<scope>test</scope>"))
-                .toArray(String[]::new);
-        assertThat(dependencies).hasSize(2);
-        assertThat(page).contains(Arrays.asList(dependencies));
+        TreeMap<String, String> shown = new TreeMap<>();
+        FILE.matcher(texts.get("docs/chaos-tests.md"))
+                .results()
+                .forEach(file -> shown.put(EXAMPLE + file.group(1), file.group(2)));
+        texts.keySet().removeIf(file -> !file.startsWith(EXAMPLE) || file.endsWith("README.md"));
+        assertThat(shown).isNotEmpty().isEqualTo(texts);
     }
 
     @Test
