@@ -133,9 +133,14 @@ public final class KvWorkload implements Workload {
         return text.toString();
     }
 
-    /** Nobody writes NULL: whoever reads one has found something, and has to be able to say so. */
+    /**
+     * No client writes NULL, or a value without a space: whoever reads one has found something, and
+     * has to be able to say so.
+     */
     private static String token(String padded) {
-        return padded == null ? "NULL" : padded.substring(0, padded.indexOf(' '));
+        return padded == null
+                ? "NULL"
+                : padded.indexOf(' ') < 0 ? padded : padded.substring(0, padded.indexOf(' '));
     }
 
     /**
