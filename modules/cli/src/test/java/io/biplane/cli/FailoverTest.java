@@ -91,9 +91,22 @@ final class FailoverTest {
     @Test
     void a_second_election_is_told() {
         Session session = new Session();
-        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "9"))
+        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "20"))
                 .isZero();
         assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
+        assertThat(session.run(
+                        "failover", "--failures", "1", "--only", "zone_loss", "--seed", "56"))
+                .isZero();
+        assertThat(session.out()).contains("zone loss: Some ranges needed a second election");
+    }
+
+    /** With this seed the node has the empty range before the first virtual cluster's. */
+    @Test
+    void a_range_that_nobody_asks_need_not_be_served() {
+        Session session = new Session();
+        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "49"))
+                .as(session.out())
+                .isZero();
     }
 
     /**

@@ -24,7 +24,11 @@ final class DepartureTable {
         for (Phase phase : cell.phases()) {
             if (phase.samples().isEmpty() && phase.published().isPresent()
                     || phase.inside() < phase.samples().size()) {
-                rows.unexplained(cell, phase.name());
+                if (departure == Departure.ZONE_LOSS && isElectedAgain(phase)) {
+                    rows.note(departure.words() + ": " + FailoverTable.SECOND_ELECTION);
+                } else {
+                    rows.unexplained(cell, phase.name());
+                }
             }
         }
         rows.note(departure.words() + ": " + departure.remark());
@@ -33,6 +37,16 @@ final class DepartureTable {
             rows.note(cell.event() + ", " + cell.condition() + ": " + errors
                     + " operations ended in an error or unknown.");
         }
+    }
+
+    /** Whether these are leases, and one more election explains all that are outside. */
+    private static boolean isElectedAgain(Phase phase) {
+        Published published = phase.published().orElseThrow();
+        return phase.name().equals(Felt.LEASE.words())
+                && !phase.samples().isEmpty()
+                && phase.nanos().stream()
+                        .allMatch(nanos ->
+                                published.holds(nanos) || published.holdsWithSecondElection(nanos));
     }
 
     PhaseRows rows() {

@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
 
 /** Watches one run, and tells which ranges changed hands over the failure, and when. */
 final class FailoverRun implements RunObserver {
-    /** From the run's zero on. */
-    static final long FAILS_AT_NANOS = 2_000_000_000L;
+    /** From the run's zero on, which comes at a drawn instant of a cluster that has settled. */
+    static final long FAILS_AT_NANOS = 100_000_000L;
 
     /** Runs can be stopped so often. */
     static final long LAST_LOOK_NANOS = 100_000_000L;
@@ -34,7 +34,10 @@ final class FailoverRun implements RunObserver {
     private final long seed;
     /** The leases that the node had when it failed. */
     private final Map<RangeId, LeaseKind> leases = new TreeMap<>();
-    /** The ranges of the virtual cluster: its load and its servers ask them all. */
+    /**
+     * The ranges of the virtual cluster: its load and its servers ask them all. Nobody asks the
+     * empty one before them.
+     */
     private final Set<RangeId> asked = new TreeSet<>();
     /** What has happened to each range of the node, in nanoseconds since the failure. */
     private final Map<RangeId, Map<Moment, Long>> moments = new TreeMap<>();
@@ -86,7 +89,7 @@ final class FailoverRun implements RunObserver {
         simulation.trace().onDelivery(List.of(KvServerProtocol.ReplicaAvailable.class), event -> {
             if (event instanceof TraceEvent.Delivery delivery
                     && delivery.message() instanceof KvServerProtocol.ReplicaAvailable replica
-                    && Keyspace.TENANTS.contains(replica.descriptor().span().start())) {
+                    && replica.descriptor().span().start().compareTo(Keyspace.TENANTS_START) > 0) {
                 asked.add(replica.descriptor().id());
             }
         });

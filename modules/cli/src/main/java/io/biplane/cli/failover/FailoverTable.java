@@ -13,7 +13,7 @@ final class FailoverTable {
                     + "measured under such failures. A request that went to a silent node waits "
                     + "until the connection is given up, after 6 s.";
 
-    private static final String SECOND_ELECTION =
+    static final String SECOND_ELECTION =
             "Some ranges needed a second election, of which the published sums have one: a replica "
                     + "asked for votes while another still supported the dead leader, or votes were "
                     + "split.";

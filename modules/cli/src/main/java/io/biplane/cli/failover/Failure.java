@@ -62,7 +62,7 @@ enum Failure {
      * is expected to go, else the published peaks.
      */
     private String horizon() {
-        return this == DISK_STALL ? "32s" : this == STUCK_ACTOR ? "14s" : "22s";
+        return this == DISK_STALL ? "30s" : this == STUCK_ACTOR ? "12s" : "20s";
     }
 
     /** The scenario: the node fails {@link FailoverRun#FAILS_AT_NANOS} after its beginning. */
@@ -75,10 +75,10 @@ enum Failure {
                     version: "%s"
                     storage: heap
                     virtual_clusters: { main: { ranges: 10 } }
-                load: { kv: { virtual_cluster: main, workload: kv, clients: 30, rate: 20/s, keys: 200, from: 2s, timeout: 60s } }
+                load: { kv: { virtual_cluster: main, workload: kv, clients: 30, rate: 20/s, keys: 200, from: 100ms, timeout: 60s } }
                 warmup: 0s
                 horizon: %s
-                timeline: [{ at: 2s, id: fails, %s }]
+                timeline: [{ at: 100ms, id: fails, %s }]
                 """.formatted(release, horizon(), step);
     }
 }
