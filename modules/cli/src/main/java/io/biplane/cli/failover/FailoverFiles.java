@@ -10,8 +10,8 @@ import java.util.Locale;
 final class FailoverFiles {
     private static final String READING =
             "A line a phase: the shortest time on the left, the longest on the right, so that the middle "
-                    + "is the median. Times are since the node went. A band or a thin line in a phase's "
-                    + "colour is what is published of it.";
+                    + "is the median. Times are since the node went. A bar in a phase's "
+                    + "colour is what is published of it, a thin line its upper end.";
 
     private FailoverFiles() {}
 

@@ -8,12 +8,13 @@ import java.util.Optional;
 
 /**
  * How long several phases took, over many samples: a line a phase, from the shortest on the left to
- * the longest on the right, with what was published of it as a band.
+ * the longest on the right, with what was published of it as a bar beside the scale.
  */
 public final class DistributionPicture {
-    private static final double PLOT = 170;
+    private static final double PLOT = 280;
     private static final double TOP = 28;
     private static final double LABEL_ROW = 13;
+    private static final double BAR_STEP = 14;
     private static final double PLOT_WIDTH = TimeAxis.WIDTH - TimeAxis.LEFT - TimeAxis.RIGHT;
 
     private final Svg svg = new Svg();
@@ -70,56 +71,54 @@ public final class DistributionPicture {
     public static String draw(String title, List<Curve> curves) {
         DistributionPicture picture = new DistributionPicture(curves);
         picture.scale.draw(picture.svg, TOP);
-        picture.forEachPublished(picture::draw);
+        int published = picture.published();
         picture.shares();
         picture.curves();
-        picture.forEachPublished(picture::label);
-        return picture.svg.finish(TimeAxis.WIDTH, TOP + PLOT + 24, title);
+        return picture.svg.finish(TimeAxis.WIDTH, TOP + PLOT + 28 + published * LABEL_ROW, title);
     }
 
-    /** Something to do with what is published of a phase. */
-    private interface OfPublished {
-        void accept(Band band, String colour, String name);
-    }
-
-    private void forEachPublished(OfPublished each) {
+    /**
+     * What is published: a bar beside the scale, a thin line at its upper end, and words below.
+     * Bands behind the lines would hide each other.
+     *
+     * @return of how many phases something is
+     */
+    private int published() {
+        int count = 0;
         for (int i = 0; i < curves.size(); i++) {
+            Curve curve = curves.get(i);
+            if (curve.published().isEmpty()) {
+                continue;
+            }
+            Band band = curve.published().get();
             String colour = ComparePicture.COLOURS.get(i % ComparePicture.COLOURS.size());
-            String name = curves.get(i).name();
-            curves.get(i).published().ifPresent(band -> each.accept(band, colour, name));
-        }
-    }
-
-    /** A band behind the lines, or a thin line where only the upper end is published. */
-    private void draw(Band band, String colour, String name) {
-        double top = scale.y(band.toSeconds() * 1e3, TOP);
-        if (band.isLimit()) {
-            double right = TimeAxis.WIDTH - TimeAxis.RIGHT;
-            svg.line(TimeAxis.LEFT, top, right, top, "stroke=\"" + colour + "\"", name);
-        } else {
+            String words = curve.name() + ", published: "
+                    + (band.isLimit() ? "at most " : Svg.number(band.fromSeconds()) + " s to ")
+                    + Svg.number(band.toSeconds()) + " s";
+            double top = scale.y(band.toSeconds() * 1e3, TOP);
+            double foot = band.isLimit() ? TOP + PLOT : scale.y(band.fromSeconds() * 1e3, TOP);
             svg.rect(
+                    BAR_STEP * (count + 2),
+                    top,
+                    BAR_STEP / 2,
+                    foot - top,
+                    "fill=\"" + colour + "\"",
+                    words);
+            svg.line(
                     TimeAxis.LEFT,
                     top,
-                    PLOT_WIDTH,
-                    scale.y(band.fromSeconds() * 1e3, TOP) - top,
-                    "fill=\"" + colour + "\" fill-opacity=\"0.14\"",
-                    name);
+                    TimeAxis.LEFT + PLOT_WIDTH,
+                    top,
+                    "stroke=\"" + colour + "\" stroke-opacity=\"0.4\"",
+                    words);
+            count++;
+            svg.label(
+                    TimeAxis.LEFT,
+                    TOP + PLOT + 22 + count * LABEL_ROW,
+                    words,
+                    Lettering.SMALL.in(colour));
         }
-    }
-
-    /** Above its upper end; a band may have it above its lower end, too. */
-    private void label(Band band, String colour, String name) {
-        String words = name + ", published: "
-                + (band.isLimit() ? "at most " : Svg.number(band.fromSeconds()) + " s to ")
-                + Svg.number(band.toSeconds()) + " s";
-        Lettering lettering = Lettering.SMALL.in(colour).onLines();
-        double x = TimeAxis.LEFT + 6;
-        double y = scale.y(band.toSeconds() * 1e3, TOP) - 3;
-        if (!svg.labelWhereFree(x, y, words, lettering)) {
-            double low =
-                    band.isLimit() ? y + LABEL_ROW : scale.y(band.fromSeconds() * 1e3, TOP) - 4;
-            svg.labelWhereFree(x, low, words, lettering);
-        }
+        return count;
     }
 
     private void shares() {
