@@ -1,12 +1,12 @@
 package io.biplane.junit.seeds;
 
+import io.biplane.testbed.files.WholeFile;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,19 +96,11 @@ public record Corpus(Path file) {
     }
 
     private boolean write(List<String> lines) {
-        Path beside = file.resolveSibling("." + file.getFileName() + ".new");
+        StringBuilder text = new StringBuilder();
+        lines.forEach(line -> text.append(line).append(System.lineSeparator()));
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.write(beside, lines, StandardCharsets.UTF_8);
-            try {
-                Files.move(
-                        beside,
-                        file,
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
-            } catch (AtomicMoveNotSupportedException unusual) {
-                Files.move(beside, file, StandardCopyOption.REPLACE_EXISTING);
-            }
+            WholeFile.write(file, text);
             return true;
         } catch (IOException readOnly) {
             return false;
