@@ -2,6 +2,7 @@ package io.biplane.cli.blame;
 
 import io.biplane.cli.explain.Narrator;
 import io.biplane.cli.shrink.Judge;
+import io.biplane.cli.shrink.NotableChange;
 import io.biplane.cli.store.Aside;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.model.Scenario;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /**
  * What happened around the moment at which a run was lost.
@@ -31,10 +31,6 @@ record Around(List<String> events, List<String> troubles, List<FaultWindow> faul
     /** Our choice: a screen holds them. */
     private static final int EVENTS_MAX = 24;
 
-    /** What every run is full of, and faults, which are told as steps. */
-    private static final List<String> LEFT_OUT =
-            List.of("fault.", "kv.", "plan.", "session.", "setting.");
-
     /** Keeps what happens between two moments. */
     private record Listener(long fromNanos, long untilNanos, List<String> lines)
             implements RunObserver {
@@ -45,12 +41,7 @@ record Around(List<String> events, List<String> troubles, List<FaultWindow> faul
 
         @Override
         public void change(long atNanos, String host, StateChange change) {
-            if (LEFT_OUT.stream().noneMatch(change.kind()::startsWith)) {
-                String fields = change.fields().stream()
-                        .map(field -> " " + field.name() + "=" + field.value())
-                        .collect(Collectors.joining());
-                add(atNanos, host + " " + change.kind() + fields);
-            }
+            NotableChange.text(change).ifPresent(text -> add(atNanos, host + " " + text));
         }
 
         private void add(long atNanos, String text) {

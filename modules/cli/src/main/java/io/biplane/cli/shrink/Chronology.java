@@ -38,13 +38,6 @@ final class Chronology implements RunObserver {
     /** Why clients waited, in so many lines. */
     private static final int REASONS_MAX = 8;
 
-    /**
-     * Kinds of changes that every run is full of; and faults, which are told as steps, and with
-     * which every process ends.
-     */
-    private static final List<String> LEFT_OUT =
-            List.of("fault.", "kv.", "plan.", "session.", "setting.");
-
     private final Scenario scenario;
     private final Judge judge;
     private final CauseLog log = new CauseLog();
@@ -157,11 +150,8 @@ final class Chronology implements RunObserver {
 
     @Override
     public void change(long atNanos, String host, StateChange change) {
-        if (LEFT_OUT.stream().noneMatch(change.kind()::startsWith)) {
-            String fields = change.fields().stream()
-                    .map(field -> " " + field.name() + "=" + field.value())
-                    .collect(Collectors.joining());
-            changes.add(new Sentence(atNanos, Sentences.change(host, change.kind() + fields)));
-        }
+        NotableChange.text(change)
+                .ifPresent(
+                        text -> changes.add(new Sentence(atNanos, Sentences.change(host, text))));
     }
 }
