@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * the lists are in the order of their names, so that a system's start is the same on every machine.
  *
  * <p>Akka Cluster, where it is on the class path, brings serializers, one of which has a timer of
- * its own, and so does the remoting below it. Simulated systems are members of no cluster and run
- * without them, so that a run is the same whether the library is there or not.
+ * its own; its remoting brings more. Simulated systems are members of no cluster and run without
+ * them, so that a run is the same whether the library is there or not.
  */
 final class BootConfig {
     /** Lists to which each library's {@code reference.conf} adds. */
