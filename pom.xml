@@ -64,12 +64,15 @@
     <errorprone.version>2.42.0</errorprone.version>
     <!-- Chronicle Map defines classes at run time and compiles some with the JDK's own javac. -->
     <jvm.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.opens>
-    <surefire.excludedGroups>nightly</surefire.excludedGroups>
+    <!-- Which tests run when: docs/decisions/0335. -->
+    <surefire.excludedGroups>slow,nightly</surefire.excludedGroups>
     <surefire.groups/>
     <tests.parallel>true</tests.parallel>
     <!-- Most classes of tests are over before the second compiler has earned its time (docs/decisions/0106). -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.compilers.both>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</tests.compilers.both>
+    <!-- Room from the beginning: a heap, or a space of classes, that has to grow is collected in full each time. -->
+    <tests.memory>-Xms1g -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</tests.memory>
     <!-- Set by the profile "large-pages". -->
     <tests.pages/>
     <!-- The compiler's warnings end the build (docs/decisions/0135). -->
@@ -147,7 +150,7 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} -Xmx3g -XX:+UseSerialGC -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} ${tests.memory} -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <groups>${surefire.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
@@ -231,10 +234,14 @@
       <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
     </profile>
     <profile>
+      <id>thorough</id>
+      <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
+    </profile>
+    <profile>
       <id>nightly</id>
       <properties>
         <surefire.excludedGroups/>
-        <surefire.groups>nightly</surefire.groups>
+        <surefire.groups>slow,nightly</surefire.groups>
         <tests.compilers>${tests.compilers.both}</tests.compilers>
       </properties>
     </profile>

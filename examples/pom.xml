@@ -57,8 +57,8 @@
           <settingsFile>settings.xml</settingsFile>
           <goals><goal>test</goal></goals>
           <!-- Neither Maven nor tests run for long enough to be worth more. -->
-          <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
-          <properties><argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine></properties>
+          <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</mavenOpts>
+          <properties><argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${tests.pages}</argLine></properties>
           <postBuildHookScript>../../../readme.groovy</postBuildHookScript>
           <streamLogsOnFailures>true</streamLogsOnFailures>
           <!-- All that they do is to test: with -DskipTests a user only wants what he may depend on. -->

@@ -138,17 +138,18 @@ class DependencyRulesTest {
 
     private static ArchRule layers() {
         ArchRule all = null;
-        for (int i = 0; i < LAYERS.size(); i++) {
-            for (int above = i + 1; above < LAYERS.size(); above++) {
-                ArchRule rule = noClasses()
-                        .that()
-                        .resideInAPackage("io.biplane." + LAYERS.get(i) + "..")
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAPackage("io.biplane." + LAYERS.get(above) + "..")
-                        .allowEmptyShould(true);
-                all = all == null ? rule : CompositeArchRule.of(all).and(rule);
-            }
+        for (int i = 0; i + 1 < LAYERS.size(); i++) {
+            String[] above = LAYERS.subList(i + 1, LAYERS.size()).stream()
+                    .map(layer -> "io.biplane." + layer + "..")
+                    .toArray(String[]::new);
+            ArchRule rule = noClasses()
+                    .that()
+                    .resideInAPackage("io.biplane." + LAYERS.get(i) + "..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(above)
+                    .allowEmptyShould(true);
+            all = all == null ? rule : CompositeArchRule.of(all).and(rule);
         }
         return all;
     }

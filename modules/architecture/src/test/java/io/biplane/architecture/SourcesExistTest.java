@@ -47,10 +47,12 @@ class SourcesExistTest {
 
     private static final Pattern COMMENT = Pattern.compile("^\\s*/?\\*.*|.*?//(?<rest>.*)");
 
+    private static final TreeMap<String, String> PROSE = prose();
+
     @Test
     void every_file_that_is_named_exists() {
         List<String> missing = new ArrayList<>();
-        prose().forEach((file, text) -> {
+        PROSE.forEach((file, text) -> {
             Matcher path = PATH.matcher(text);
             while (path.find()) {
                 String name = path.group();
@@ -65,7 +67,7 @@ class SourcesExistTest {
     @Test
     void a_document_that_a_comment_names_without_a_folder_stands_at_the_top() {
         List<String> missing = new ArrayList<>();
-        prose().forEach((file, text) -> {
+        PROSE.forEach((file, text) -> {
             Matcher bare = BARE.matcher(text);
             while (file.endsWith(".java") && bare.find()) {
                 if (!exists(bare.group())) {
@@ -79,7 +81,7 @@ class SourcesExistTest {
     @Test
     void every_link_of_a_document_leads_somewhere() {
         List<String> missing = new ArrayList<>();
-        prose().forEach((file, text) -> {
+        PROSE.forEach((file, text) -> {
             Path folder = RepositoryText.ROOT.resolve(file).getParent();
             Matcher link = LINK.matcher(text);
             while (file.endsWith(".md") && link.find()) {
@@ -95,7 +97,7 @@ class SourcesExistTest {
     void every_section_of_the_reference_that_is_named_exists() {
         TreeMap<String, String> all = RepositoryText.all();
         List<String> missing = new ArrayList<>();
-        prose().forEach((file, text) -> {
+        PROSE.forEach((file, text) -> {
             Matcher sections = SECTIONS.matcher(text);
             while (sections.find()) {
                 String page = "docs/reference/" + sections.group("page") + ".md";
@@ -128,7 +130,7 @@ class SourcesExistTest {
                             file.substring(0, file.length() - ".java".length()).replace('/', '.'));
                 });
         List<String> missing = new ArrayList<>();
-        prose().forEach((file, text) -> {
+        PROSE.forEach((file, text) -> {
             Matcher link = JAVA_LINK.matcher(text);
             while (link.find()) {
                 String name = link.group("name");

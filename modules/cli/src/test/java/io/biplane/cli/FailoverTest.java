@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +128,7 @@ final class FailoverTest {
      * at rest: a restart takes ten seconds longer.
      */
     @Test
+    @Tag("slow")
     void every_node_of_a_rolling_restart_counts() throws Exception {
         List<String> lines = rows("rolling_restart", 5);
         for (String condition : List.of("virtualized", "not virtualized")) {

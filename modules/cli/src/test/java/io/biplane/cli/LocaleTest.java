@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.ChildJvm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.util.List;
  * The command in virtual machines of other locales: Turkish has an i of its own in upper case,
  * Arabic digits of its own. A run on Chronicle Map says the same to the letter.
  */
+@Tag("slow")
 class LocaleTest {
     private static final String ON_CHRONICLE = """
             scenario: one node on Chronicle Map

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.ChildJvm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Where the last words of a simulated node go. */
+@Tag("slow")
 class NodeErrorsTest {
     /** Two hundred seeds of a rotten log printed 80,000 lines of stack traces. */
     @Test

@@ -102,6 +102,7 @@ class SwarmTest {
      * by whoever looked at it first, the report's pictures included.
      */
     @Test
+    @Tag("slow")
     void what_is_broken_is_confirmed_and_comes_first_the_next_time() throws Exception {
         scenario("1ms");
         Session one = session("a");
@@ -218,6 +219,7 @@ class SwarmTest {
 
     /** Seen to fail with a comparison that finds all runs the same. */
     @Test
+    @Tag("slow")
     void some_runs_are_made_again_by_another_process() throws Exception {
         Path file = scenario("20s");
         Session same = session("a");
@@ -381,6 +383,7 @@ class SwarmTest {
 
     /** The real engine runs in the fresh process. */
     @Test
+    @Tag("slow")
     void a_failure_that_does_not_repeat_is_a_fault_of_the_simulator() throws Exception {
         scenario("1ms");
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();

@@ -8,6 +8,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -184,6 +185,7 @@ class SwarmWorkersTest {
      * broken seeds; and the last line of a journal may be half of one.
      */
     @Test
+    @Tag("slow")
     void an_interrupted_swarm_goes_on() throws Exception {
         Path file = Files.writeString(folder.resolve("small.yaml"), SMALL);
         Path store = folder.resolve("alone");

@@ -2,6 +2,7 @@ package io.biplane.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** JBang's catalog: its alias names an artifact that is built, and starts it as it has to be. */
+@Tag("slow")
 class CatalogTest {
     private static final String SCENARIO = """
             scenario: next to nothing

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  * A build that is killed while seeds are kept leaves all that were. Seen to fail when the file is
  * written in its place: one of three kills finds it empty.
  */
+@Tag("slow")
 class KilledTest {
     @TempDir
     Path folder;

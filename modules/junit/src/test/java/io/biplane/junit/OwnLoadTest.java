@@ -13,6 +13,7 @@ import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 import io.biplane.testbed.workload.Workload;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class OwnLoadTest {
 
     /** Seen to fail with the test's other half: with its transaction the first sells once, too. */
     @Test
+    @Tag("slow")
     void what_a_checker_finds_is_told_as_any_failure() {
         Launched launched = Launched.run(Box.class, folder, "biplane.shrink", "0");
 

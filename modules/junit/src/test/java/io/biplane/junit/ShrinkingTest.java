@@ -7,6 +7,7 @@ import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ShrinkingTest {
 
     /** Seen to fail with a {@code Part} that leaves no step out: all six are told then. */
     @Test
+    @Tag("slow")
     void a_failure_is_told_by_what_is_enough_for_it() {
         String told = failure("biplane.seeds", "1");
         assertThat(told)

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Another virtual machine beside the test's: the same Java and class path, and those of its flags
- * that Chronicle Map needs. For what one process cannot show: that it can be killed, and that
+ * that Chronicle Map needs or that save time. For what one process cannot show: that it can be killed, and that
  * nothing hangs on what a process has in its memory.
  */
 public final class ChildJvm {
@@ -25,6 +25,8 @@ public final class ChildJvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.startsWith("--add-")
+                        || flag.startsWith("-XX:MetaspaceSize")
+                        || flag.equals("-XX:+UseTransparentHugePages")
                         || flag.startsWith("-Dchronicle")
                         || flag.startsWith("-Dfile.encoding"))
                 .forEach(command::add);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testbed.runner.fingerprint.RunFingerprint.Ending;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ final class SweepTest {
     }
 
     @Test
+    @Tag("slow")
     void a_job_cut_short_with_its_process_is_made_again() throws Exception {
         Job first = Job.of(scenario("good.yaml", HOLDS), 1);
         Job second = Job.of(scenario("good.yaml", HOLDS), 2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.testkit.ChildJvm;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class MutantsCommandTest {
 
     /** One write that waits for the slow disk is all it takes. */
     @Test
+    @Tag("slow")
     void the_run_that_found_a_bug_is_shrunk_and_told(@TempDir Path folder) throws Exception {
         assertThat(run("raft-quorum-of-all", "--out", folder.toString())).isZero();
         assertThat(folder.resolve("table.md"))
@@ -80,6 +82,7 @@ class MutantsCommandTest {
 
     /** A seed that breaks anyway proves nothing of a bug, and is a fault of its own. */
     @Test
+    @Tag("slow")
     void when_aSeedBreaksWithoutTheBug_then_thatIsToldAndNothingIsFound(@TempDir Path folder)
             throws Exception {
         Path tight = Files.writeString(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.testkit.ChildJvm;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class PlantedBugsTest {
 
     /** In rounds, so that no class is changed twice in one: a start of the compiler for each. */
     @Test
+    @Tag("slow")
     void each_changed_source_compiles(@TempDir Path folder) throws Exception {
         Sources sources = ScenarioMutant.sources();
         List<Map<String, String>> rounds = new ArrayList<>();

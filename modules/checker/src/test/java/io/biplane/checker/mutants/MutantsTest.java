@@ -79,6 +79,7 @@ class MutantsTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("slow")
     @MethodSource("some_mutants")
     void some_mutants_are_killed(Mutant mutant) throws Exception {
         isKilled(mutant);
@@ -107,6 +108,7 @@ class MutantsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("some_killers")
     void the_checker_itself_survives_some(String killer) throws Exception {
         survivesUnchanged(killer);

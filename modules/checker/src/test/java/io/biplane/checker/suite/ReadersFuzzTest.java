@@ -207,6 +207,7 @@ class ReadersFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void a_text_may_be_longer_than_twenty_million_signs() throws Exception {
         String payload = "x".repeat(21_000_000);
         String json = "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"time\":1,\"value\":\""

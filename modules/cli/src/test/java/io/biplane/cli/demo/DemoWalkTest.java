@@ -51,6 +51,7 @@ class DemoWalkTest {
     }
 
     @Test
+    @Tag("slow")
     void when_somebodyFollowsTheWalk_then_everythingIsAsThePageSays() throws Exception {
         follow("demo.md", isInstalled("psql"));
     }

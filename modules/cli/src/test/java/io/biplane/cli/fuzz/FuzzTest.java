@@ -44,6 +44,7 @@ class FuzzTest {
     private final TreeSet<String> measured = new TreeSet<>();
 
     @Test
+    @Tag("slow")
     void when_scenariosAreDrawn_then_allWordsOfTheLanguageComeUp() {
         TreeSet<String> missing = new TreeSet<>(Fuzzing.words());
         for (int i = 0; i < Fuzzing.words().size(); i++) {
@@ -53,6 +54,7 @@ class FuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void when_aScenarioIsWellFormed_then_itsRunHasAResultAsItsFilesSay() throws Exception {
         assertThat(found(0, RUNS)).isEmpty();
         // An expectation without anything to measure says nothing of the second reading.

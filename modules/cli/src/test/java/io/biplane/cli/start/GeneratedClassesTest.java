@@ -6,6 +6,7 @@ import io.biplane.storage.chronicle.ChronicleEntries;
 import io.biplane.storage.chronicle.ChronicleSizing;
 import io.biplane.storage.chronicle.GeneratedClasses;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Maps are made in virtual machines of their own, with and without the jar that a build makes. */
+@Tag("slow")
 class GeneratedClassesTest {
     /** A Java that can run programs and not compile them. */
     private static final String WITHOUT_COMPILER =

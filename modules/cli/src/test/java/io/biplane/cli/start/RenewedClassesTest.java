@@ -2,6 +2,7 @@ package io.biplane.cli.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The command line's library, as it is delivered and as a build writes it again. */
+@Tag("slow")
 class RenewedClassesTest {
     private static final String LIBRARY = Path.of(CommandLine.class
                     .getProtectionDomain()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.testkit.WireClient;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class ConnectStormTest {
     }
 
     @Test
+    @Tag("slow")
     void when_fiveHundredConnect_then_eachIsServedAndNothingOfThemStays() throws Exception {
         InetAddress host = InetAddress.getLoopbackAddress();
         Ports ports = Ports.free(host, 11_000, 3);

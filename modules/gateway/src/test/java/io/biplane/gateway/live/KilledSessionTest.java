@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.testkit.ChildJvm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A session whose process is killed is known up to what was synced about a second before. */
+@Tag("slow")
 class KilledSessionTest {
     @TempDir
     Path folder;

@@ -51,6 +51,7 @@ class LongSessionTest {
     }
 
     @Test
+    @Tag("slow")
     void when_twelveMinutesGoBy_then_nothingGrowsAfterTheirFirstQuarter() throws Exception {
         staysAsItIs("timings: { raft_log_truncation_threshold: 2MiB }\n", 3, 12, 3);
     }

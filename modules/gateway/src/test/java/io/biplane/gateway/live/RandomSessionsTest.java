@@ -98,6 +98,7 @@ class RandomSessionsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_threeRandomSessionsAreReplayedInAnotherProcess_then_eachIsWhatItWas()
             throws Exception {
         replaysEqual(3);

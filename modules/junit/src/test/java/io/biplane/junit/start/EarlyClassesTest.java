@@ -7,6 +7,7 @@ import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * each change. Where it has become too old, {@code -Dgolden.rewrite=true} writes it anew. Seen to
  * fail with an empty list, and with one that names every class of the JDK too.
  */
+@Tag("slow")
 class EarlyClassesTest {
     private static final Path LIST = Path.of(
             "src", "main", "resources", "io", "biplane", "junit", "start", EarlyClasses.NAMES);

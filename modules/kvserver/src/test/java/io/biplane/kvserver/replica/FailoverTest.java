@@ -13,6 +13,7 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.KvCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +32,7 @@ class FailoverTest {
     private static final double SLACK_SECONDS = 0.1;
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         // kind,      version, death, from, to
         "expiration,  25.2,    kill,  3.01, 6.40",

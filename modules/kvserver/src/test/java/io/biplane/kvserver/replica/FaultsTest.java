@@ -12,6 +12,7 @@ import io.biplane.kernel.network.ActiveRule;
 import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.KvCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"1, 24.1", "2, 25.2"})
     void when_theLeaseholderIsCutOff_then_othersTakeOverAndItComesBack(long seed, String version) {
         try (KvCluster cluster = KvCluster.ready(spec(seed, version))) {
@@ -78,6 +80,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"1, 24.1, true", "2, 25.2, true", "3, 24.1, false", "4, 25.2, false"})
     void when_theLeaseholderIsCutOffOneWay_then_nothingIsLost(
             long seed, String version, boolean outbound) {
@@ -134,6 +137,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = 1)
     void when_theLeaseholdersDiskIsSlow_then_writesAreSlowAndNothingElse(long seed) {
         try (KvCluster cluster = KvCluster.ready(spec(seed, "25.2"))) {

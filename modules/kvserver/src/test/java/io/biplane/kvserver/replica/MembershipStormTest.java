@@ -65,6 +65,7 @@ class MembershipStormTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("someSeeds")
     void when_replicasMoveInAStorm_then_everythingHolds(long seed) {
         storm(seed, Trouble.LOSS, LOAD_NANOS);
@@ -96,6 +97,7 @@ class MembershipStormTest {
      * leave.
      */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = 28)
     void when_releasesGetLostInAStorm_then_everythingHolds(long seed) {
         storm(seed, Trouble.LOST_RELEASES, LOAD_NANOS);

@@ -14,6 +14,7 @@ import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.store.Store;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +43,7 @@ class PlantedBugsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_noBugIsPlanted_then_noSeedComplains() {
         for (long seed = 1; seed <= 3; seed++) {
             assertThat(symptom(seed, PlantedKvBug.NONE)).isEmpty();

@@ -19,6 +19,7 @@ import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kvserver.fixture.KvCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class AddressingTest {
      * seconds, so that a former leaseholder's write arrives when its successor's is there already.
      */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void when_leasesAndReplicasMoveAndWritesAreLate_then_noRecordStaysBehind(long seed) {
         try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(5).seed(seed).ranges(3))) {

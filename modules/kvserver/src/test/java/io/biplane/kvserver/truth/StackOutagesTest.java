@@ -7,6 +7,7 @@ import io.biplane.raft.truth.TruthOptions;
 import io.biplane.raft.truth.TruthReport;
 import io.biplane.raft.truth.TruthReport.Row;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -22,6 +23,7 @@ class StackOutagesTest {
     }
 
     @Test
+    @Tag("slow")
     void when_phasesAreDrawn_then_outagesAreSpreadAsClosedFormsSay() {
         TruthReport report = measure(true);
         assertThat(report.failures()).as(report.render()).isEmpty();
@@ -29,6 +31,7 @@ class StackOutagesTest {
 
     // All liveness heartbeats are of one age then, whatever the seed.
     @Test
+    @Tag("slow")
     void when_allNodesAreInStep_then_theDistributionIsFoundWrong() {
         assertThat(measure(false).failures().stream().map(Row::name))
                 .contains("outage, epoch lease, distance");

@@ -166,6 +166,7 @@ class TruthTest {
     }
 
     @Test
+    @Tag("slow")
     void when_theSeedIsTheSame_then_theReportIsTheSameAndEveryGateHolds() {
         TruthOptions few = new TruthOptions(
                 7, new TruthOptions.Sizes(300, 200, 200, 200, 10), PlantedBug.NONE);

@@ -17,6 +17,7 @@ import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.source.Problem;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -119,6 +120,7 @@ class SchemaAgreementTest {
      * or not.
      */
     @Test
+    @Tag("slow")
     void when_oneValueOfASampleIsReplaced_then_schemaAndLintStillAgree() throws Exception {
         SimRandom random = new SimRandom(1, "schema-agreement");
         int refused = 0;

@@ -55,6 +55,7 @@ class RandomQueriesTest {
     private final Map<String, List<Object[]>> tables = new TreeMap<>();
 
     @Test
+    @Tag("slow")
     void when_randomQueriesRun_then_everyWayGivesTheSameRows() {
         run(1, 500);
     }

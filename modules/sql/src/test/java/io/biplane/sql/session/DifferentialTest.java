@@ -6,6 +6,7 @@ import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 import io.biplane.sql.types.Null;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +49,7 @@ class DifferentialTest {
 
     /** Rows are changed, too, so that entries have to follow. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void when_thereAreSecondaryIndexes_then_theRowsAreTheSame(long seed) {
         SplittableRandom random = new SplittableRandom(seed);

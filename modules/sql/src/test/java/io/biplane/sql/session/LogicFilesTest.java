@@ -11,6 +11,7 @@ import io.biplane.sql.fixture.TestServer;
 import io.biplane.sql.flow.FlowPlans;
 import io.biplane.sql.types.KeyEncoding;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -82,6 +83,7 @@ class LogicFilesTest {
 
     /** Here and at the others batches are small, and every other time all statements restart. */
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("files")
     void when_otherInstancesHelpAndSomeOfThemFail_then_resultsAreTheSame(Path file) {
         if (ABOUT_DISTRIBUTION.contains(file.getFileName().toString())) {

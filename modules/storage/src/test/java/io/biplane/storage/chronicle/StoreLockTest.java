@@ -15,6 +15,7 @@ import io.biplane.storage.engine.WriteBatch;
 import io.biplane.testkit.ChildJvm;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class StoreLockTest {
      * tell.
      */
     @Test
+    @Tag("slow")
     void when_aSecondStoreOfThisJvmIsRefused_then_theFirstStillKeepsOtherProcessesOut()
             throws Exception {
         try (AutoCloseable first = StoreHolder.open(directory, "journal")) {
@@ -150,6 +152,7 @@ class StoreLockTest {
 
     /** What Chronicle Map generates is Java there too, and the process keeps its locale. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"tr, TR", "ar, EG"})
     void when_theLocaleIsTurkishOrArabic_then_storesAreMade(String language, String country)
             throws Exception {
@@ -160,6 +163,7 @@ class StoreLockTest {
     }
 
     @Test
+    @Tag("slow")
     void when_theStateFileIsOfAnotherVersion_then_theStoreIsFreeAgainAfterTheFailure()
             throws Exception {
         Files.writeString(directory.resolve("journal.state"), "biplane-map-99\n");

@@ -52,6 +52,7 @@ class KillTest {
     private long expectedSteps;
 
     @Test
+    @Tag("slow")
     void when_theWriterIsKilledAtRandomPoints_then_acknowledgedBatchesAreWholeAndThere()
             throws Exception {
         killRepeatedly(5);

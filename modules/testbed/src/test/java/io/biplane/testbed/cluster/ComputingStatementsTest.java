@@ -2,6 +2,7 @@ package io.biplane.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +20,7 @@ class ComputingStatementsTest {
             + " JOIN generate_series(1, 5000) AS b(j) ON i + j = 0";
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {SERIES, PAIRS})
     void when_aStatementOnlyComputes_then_itsTimeoutAndOthersAreHeardMeanwhile(String sql) {
         try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {

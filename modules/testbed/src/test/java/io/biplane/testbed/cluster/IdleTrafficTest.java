@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.kernel.network.PacketVerdict;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +36,7 @@ class IdleTrafficTest {
      * and is answered at most once. docs/decisions/0171 has the figures.
      */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {3, 9, 27})
     void what_a_node_gossips_does_not_grow_with_the_cluster(int nodes) {
         TreeMap<String, Double> counts = perSecond(nodes);

@@ -43,6 +43,7 @@ class DamagedDisksTest {
     private Path folder;
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(Store.class)
     void when_aDiskDamagesWhatItHolds_then_itsNodeEndsAndNoAnswerIsWrong(Store store)
             throws Exception {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** That a swarm gets further with the draws of runs that reached something new. */
+@Tag("slow")
 class ExplorationTest {
     private static final int STEPS = 20;
     private static final int RUNS = 1024;
