@@ -117,7 +117,7 @@ class ScenarioMutantsTest {
         Process process = ChildJvm.of(
                         own.resolve("classes") + File.pathSeparator + classPath,
                         MutantRun.class,
-                        List.of("-Xmx3g"),
+                        List.of("-Xmx3g", "-XX:TieredStopAtLevel=1"),
                         arguments)
                 .redirectOutput(printed.toFile())
                 .redirectError(own.resolve("errors.txt").toFile())
