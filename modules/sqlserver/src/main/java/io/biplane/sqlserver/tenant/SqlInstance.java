@@ -37,6 +37,8 @@ final class SqlInstance {
     private boolean isUpgrading;
     /** Whether its row says so to its peers; for good. */
     private boolean isDraining;
+    /** Whether it has a row. None is written before: its form needs the version, read first. */
+    private boolean isSignedOn;
 
     SqlInstance(TenantServerSetup setup, ControlContext context, KvPort kv) {
         this.setup = setup;
@@ -46,11 +48,14 @@ final class SqlInstance {
 
     /** Renews the instance's row. A failure is left to the next beat. */
     void heartbeat() {
-        putRow();
+        if (isSignedOn) {
+            putRow();
+        }
     }
 
     /** Writes the first row, and tells the other servers of it. */
     void signOn() {
+        isSignedOn = true;
         putRow().then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
     }
 
@@ -60,7 +65,7 @@ final class SqlInstance {
      */
     void showDraining() {
         isDraining = true;
-        if (context.server().version().isAtLeast(InstanceRecord.HAS_DRAINING)) {
+        if (isSignedOn && context.server().version().isAtLeast(InstanceRecord.HAS_DRAINING)) {
             putRow().then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
         }
     }
