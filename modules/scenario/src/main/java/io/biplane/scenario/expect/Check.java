@@ -45,7 +45,7 @@ public record Check(
         VERSION_ORDER(
                 false,
                 "no virtual cluster is ahead of the system's version, the skew stays within "
-                        + "one major version, and no form of a range's records, kind of lease or message of store liveness comes before its version is active"),
+                        + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active"),
         EFFECTIVE_SETTINGS(
                 false,
                 "every SQL server works by the settings that the rows say: overrides for its virtual "

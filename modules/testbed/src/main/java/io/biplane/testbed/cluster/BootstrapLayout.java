@@ -289,4 +289,15 @@ final class BootstrapLayout {
                         versions.put(cluster.name(), initialVersion(config, cluster.name())));
         return versions;
     }
+
+    /** The same by number, of those that exist. */
+    static Map<TenantId, ClusterVersion> versionsById(ClusterConfig config) {
+        Map<TenantId, ClusterVersion> versions = new TreeMap<>();
+        versions.put(TenantId.SYSTEM, config.version());
+        for (int i = 0; config.virtualized() && i < config.virtualClusters().size(); i++) {
+            VirtualClusterConfig cluster = config.virtualClusters().get(i);
+            versions.put(tenant(i), cluster.version().orElse(config.version()));
+        }
+        return versions;
+    }
 }

@@ -85,7 +85,8 @@ public final class SimCluster {
                 id -> nodeOf(id).filter(SimNode::isRunning).isPresent(),
                 new RunningClocks(
                         this::wallNanosOfRunning, config.storage().kv().maxOffsetNanos()));
-        this.versionOrder = new VersionOrder(BootstrapLayout.initialVersions(config));
+        this.versionOrder = new VersionOrder(
+                BootstrapLayout.initialVersions(config), BootstrapLayout.versionsById(config));
     }
 
     private long[] wallNanosOfRunning() {

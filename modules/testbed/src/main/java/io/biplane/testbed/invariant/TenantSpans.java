@@ -37,6 +37,20 @@ public final class TenantSpans {
         return new Span(record(keys.start()).next(), record(keys.end()).next());
     }
 
+    /** Whose a key is; what lies with no application virtual cluster is the system's. */
+    static TenantId owner(Key key) {
+        byte[] bytes = key.bytes();
+        if (bytes.length < 2 || bytes[0] != TENANTS) {
+            return TenantId.SYSTEM;
+        }
+        int first = Byte.toUnsignedInt(bytes[1]) - ZERO;
+        if (first <= SMALL_MAX) {
+            return new TenantId(first);
+        }
+        byte[] digits = Arrays.copyOfRange(bytes, 2, 2 + first - SMALL_MAX);
+        return new TenantId(new BigInteger(1, digits).longValueExact());
+    }
+
     private static Key record(Key rangeEnd) {
         return Key.wrap(new byte[] {ADDRESSING}).append(rangeEnd.bytes());
     }

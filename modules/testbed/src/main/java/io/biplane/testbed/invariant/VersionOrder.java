@@ -1,6 +1,7 @@
 package io.biplane.testbed.invariant;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.server.ServiceMode;
@@ -23,8 +24,8 @@ import java.util.function.Predicate;
  * Watches in which order the virtual clusters of one cluster are finalized: none goes ahead of the
  * system, and the system goes no further than each that is served can follow in one upgrade: no
  * binary could serve it any more. A virtual cluster counts as served while every node says so, by
- * the rows it read last. What is written before its version is active, {@link VersionGates} finds.
- * Source: docs/reference/virtual-clusters.md; docs/decisions/0064.
+ * the rows it read last. What is written before its version is active, {@link VersionGates} and
+ * {@link InstanceRows} find. Source: docs/reference/virtual-clusters.md; docs/decisions/0064.
  */
 public final class VersionOrder {
     private static final String SYSTEM = "system";
@@ -35,18 +36,26 @@ public final class VersionOrder {
     private final Map<String, Set<String>> served = new TreeMap<>();
 
     private final VersionGates gates;
+    private final InstanceRows instances;
     /** The first break; empty while there is none. */
     private String broken = "";
 
-    /** @param active versions at the start, by virtual cluster, {@code system} among them */
-    public VersionOrder(Map<String, ClusterVersion> active) {
+    /**
+     * A watch over one cluster.
+     *
+     * @param active versions at the start, by virtual cluster, {@code system} among them
+     * @param activeById the same by the numbers that keys have
+     */
+    public VersionOrder(
+            Map<String, ClusterVersion> active, Map<TenantId, ClusterVersion> activeById) {
         this.active = new TreeMap<>(active);
         this.gates = new VersionGates(active.get(SYSTEM));
+        this.instances = new InstanceRows(activeById);
     }
 
     /** The first break, in words; empty while the order was kept. */
     public Optional<String> broken() {
-        return broken.isEmpty() ? gates.broken() : Optional.of(broken);
+        return broken.isEmpty() ? gates.broken().or(instances::broken) : Optional.of(broken);
     }
 
     /**
@@ -56,6 +65,7 @@ public final class VersionOrder {
      */
     public void watch(Trace trace, Predicate<String> isOurs) {
         gates.watch(trace, isOurs);
+        instances.watch(trace, isOurs);
         trace.onStateChange(event -> {
             if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
                 ended(fault.host());
