@@ -6,6 +6,7 @@ import io.biplane.raft.config.Features;
 import io.biplane.raft.config.FlowLimits;
 import io.biplane.raft.config.RaftConfig;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,6 +19,10 @@ public final class Storm {
             new ElectionTiming(2_000_000_000L, 4_000_000_000L, 1_000_000_000L, 5_000_000_000L);
 
     private static final FlowLimits NARROW = new FlowLimits(400, 4, 2_000, 20_000, 1_000);
+
+    /** What each kind of group meets, seed after seed; four, so that it does with every size. */
+    private static final List<Chaos> TURNS =
+            List.of(Chaos.RESTLESS, Chaos.HOSTILE, Chaos.RESTLESS, Chaos.AIMED);
 
     private static final long STORM_MILLIS = 60_000;
     private static final long CALM_MILLIS = 30_000;
@@ -50,14 +55,19 @@ public final class Storm {
 
     /**
      * Runs the storm that a seed stands for: one of all kinds of group, of three to five members.
+     * One in four aims its crashes and has links that lag.
      *
      * @throws RaftInvariantViolation when a property is broken, or the group does not get on
      */
     public static void blow(long seed) {
+        drawn(seed);
+    }
+
+    /** The same, and gives the group as it is afterwards. */
+    static SimulatedGroup drawn(long seed) {
         Kind[] kinds = Kind.values();
         Kind kind = kinds[(int) Math.floorMod(seed, (long) kinds.length)];
-        boolean isRestless = Math.floorMod(seed / kinds.length, 2L) == 0;
-        blow(seed, kind, isRestless ? Chaos.RESTLESS : Chaos.HOSTILE);
+        return blow(seed, kind, TURNS.get(Math.floorMod(seed / kinds.length, TURNS.size())));
     }
 
     /** Runs one storm, and gives the group as it is afterwards. */

@@ -85,6 +85,14 @@ class ChaosTest {
         assertThatCode(() -> Storm.blow(seed)).as("seed %d", seed).doesNotThrowAnyException();
     }
 
+    /** Seeds 12 to 15 are the first that aim, one of each kind. */
+    @ParameterizedTest
+    @ValueSource(longs = {12, 13, 14, 15})
+    void when_stormsAreDrawn_then_someAimTheirCrashes(long seed) {
+        AimedCrashes aimed = Storm.drawn(seed).aimed();
+        assertThat(AimedCrashes.Window.values()).anyMatch(window -> aimed.hitCount(window) > 0);
+    }
+
     /**
      * 1035: a removed leader gave its blessing to a candidate that lost, and the others stayed
      * bound to it for as long as its store lived. It told them that they are free only in the term
