@@ -65,9 +65,10 @@
   </build>
 
   <profiles>
-    <!-- The same with a Java of its own, which jlink makes, and the same tests of it: mvn verify -Pwith-java. -->
+    <!-- The same with a Java of its own, wherever jlink has the modules to make one of; -P'!with-java' leaves it out. -->
     <profile>
       <id>with-java</id>
+      <activation><file><exists>${java.home}/jmods/java.base.jmod</exists></file></activation>
       <build>
         <plugins>
           <plugin>
