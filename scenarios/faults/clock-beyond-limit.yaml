@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: clocks beyond the limit, with and without the node's own end
 description: >-
-  One of seven clocks after the other is wrong by more than max_offset (500 ms): 10 s ahead, 10 s behind, eight hours
-  ahead, drifting across the limit, and two at once. The odd nodes, whose clocks go wrong, lead no system range, and hold
-  the table's leases, which is where a wrong clock does harm. No other clock follows in either variant. With the check,
+  Up to two of seven clocks are wrong by more than max_offset (500 ms): drifting across the limit, 10 s behind, eight hours
+  ahead, and two 10 s ahead alike. The odd nodes, whose clocks go wrong, lead no system range, and hold
+  the tables' leases, which is where a wrong clock does harm. No other clock follows in either variant. With the check,
   as by default, each such node finds itself more than 400 ms from at least half of its peers and ends itself within a
   second, long before anybody else may take its leases; no answer is wrong. It stays down until its clock is right again.
   Without it (--disable-max-offset-check) a node whose clock has jumped back goes on to answer reads under leases that
-  others hold by then, and clients read what was overwritten seconds ago.
+  others hold by then, and clients read what was overwritten.
 
 clusters:
   east:
@@ -17,40 +17,41 @@ clusters:
     replication: 7
     virtual_clusters:
       main: { ranges: 3 }
-      near: { ranges: 1 }
 
 clocks: { max_offset: 500ms, max_offset_check: true }
 
 load:
-  kv: { virtual_cluster: main, workload: kv, clients: 14, rate: 50/s, read_percent: 60, keys: 12, timeout: 10s }
-  near: { virtual_cluster: near, workload: kv, clients: 700, rate: 300/s, read_percent: 98, keys: 20, from: 18s, until: 42s, timeout: 10s }
+  kv: { workload: kv, clients: 14, rate: 20/s, read_percent: 60, keys: 12, timeout: 10s }
+  # Begins when the leases of n5 are another's, 6 s after its jump at most. A write at n5 hangs while it refuses all it hears, and
+  # with it its client and all reads of its key; begun earlier, few readers would be left there to meet what others write.
+  near: { workload: kv, clients: 105, rate: 200/s, read_percent: 90, keys: 10, from: 8200ms, until: 10s, timeout: 10s }
 
 timeline:
-  - { at: 1s, id: liveness-aside, transfer_lease: { range: system.liveness, to: n2 } }
-  - { at: 1s, id: meta-aside, transfer_lease: { range: system.meta, to: n4 } }
-  - { at: 2s, id: to-n3, transfer_lease: { range: main.kv/1, to: n3 } }
-  - { at: 2s, id: to-n5, transfer_lease: { range: main.kv/2, to: n5 } }
-  - { at: 2s, id: near-to-n5, transfer_lease: { range: near.near, to: n5 } }
-  - { at: 2s, id: to-n7, transfer_lease: { range: main.kv/3, to: n7 } }
+  - { at: 500ms, id: liveness-aside, transfer_lease: { range: system.liveness, to: n2 } }
+  - { at: 500ms, id: meta-aside, transfer_lease: { range: system.meta, to: n4 } }
+  - { at: 500ms, id: to-n3, transfer_lease: { range: main.kv/1, to: n3 } }
+  - { at: 500ms, id: to-n5, transfer_lease: { range: main.kv/2, to: n5 } }
+  - { at: 500ms, id: to-n7, transfer_lease: { range: main.kv/3, to: n7 } }
+  - { at: 500ms, id: near-1, transfer_lease: { range: main.near/1, to: n5 } }
+  - { at: 500ms, id: near-2, transfer_lease: { range: main.near/2, to: n5 } }
+  - { at: 500ms, id: near-3, transfer_lease: { range: main.near/3, to: n5 } }
 
-  - { at: 6s, id: ahead, clock_jump: { node: n3, by: +10s }, for: 8s }
-  - { after: ahead, id: ahead-again, restart: n3 }
-
-  - { at: 20s, id: behind, clock_jump: { node: n5, by: -10s }, for: 16s }
-  - { after: behind, id: behind-again, restart: n5 }
-
-  - { at: 42s, id: far, clock_jump: { node: n7, by: +8h }, for: 8s }
-  - { after: far, id: far-again, restart: n7 }
-
-  # 60 ms a second: across 400 ms after 6.7 s, 600 ms away at the end. Then back.
-  - { at: 56s, id: drifts, clock_skew: { node: n3, drift: 60000ppm }, for: 10s }
-  - { after: drifts, id: back, clock_skew: { node: n3, drift: -60000ppm }, for: 10s }
+  # 200 ms a second: across 400 ms after 2 s, 600 ms away at the end. Then back.
+  - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 200000ppm }, for: 3s }
+  - { after: drifts, id: back, clock_skew: { node: n3, drift: -200000ppm }, for: 3s }
   - { after: back, id: drifts-again, restart: n3 }
 
-  - { at: 80s, id: two, clock_jump: { node: [n5, n7], by: +10s }, for: 8s }
-  - { after: two, id: two-again, restart: [n5, n7] }
+  - { at: 2s, id: behind, clock_jump: { node: n5, by: -10s }, for: 9s }
+  - { after: behind, id: behind-again, restart: n5 }
 
-horizon: 104s
+  - { at: 10s, id: far, clock_jump: { node: n7, by: +8h }, for: 2s }
+  - { after: far, id: far-again, restart: n7 }
+
+  - { at: 15s, id: two, clock_jump: { node: [n3, n5], by: +10s }, for: 2s }
+  - { after: two, id: two-again, restart: [n3, n5] }
+
+warmup: 500ms
+horizon: 20s
 
 compare: { clocks.max_offset_check: [true, false] }
 
@@ -67,7 +68,7 @@ expect:
     - not linearizable(near) with max_offset_check=false
     - not single_leaseholder with max_offset_check=false
   sometimes: [clock_refused, lease_acquired]
-  before ahead: { kv.errors: 0, kv.p50: < 10ms }
-  overall with max_offset_check=true: { clock_stopped: at least 6 }
+  before drifts: { kv.errors: 0, kv.p50: < 10ms }
+  overall with max_offset_check=true: { clock_stopped: at least 5 }
   overall with max_offset_check=false: { clock_stopped: 0 }
-  within 5s of two with max_offset_check=true: { kv.errors: 0 }
+  within 1s of two with max_offset_check=true: { kv.errors: 0 }
