@@ -459,6 +459,31 @@ class SwarmTest {
         assertThat(late.out()).contains("budget: it ended before the gate did");
     }
 
+    /** The lease is on n1 already, so only the variant that names n2 hands it over. */
+    @Test
+    void what_one_variant_saw_does_not_count_for_another() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: only one variant has a lease to hand over
+                horizon: 2s
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5 } }
+                timeline:
+                  - { at: 500ms, id: moves, transfer_lease: { range: main.kv, to: n1 } }
+                compare: { timeline.moves.transfer_lease.to: [n1, n2] }
+                expect:
+                  sometimes: [lease_transferred with to=n1, lease_transferred with to=n2, event(lease.transferred)]
+                """);
+        Session gate = session("a");
+        assertThat(run(gate, "--seeds", "1", "--gate", "--floor=canary=0", "--floor=served=0"))
+                .as(gate.out() + gate.err())
+                .isEqualTo(3);
+        assertThat(gate.out())
+                .contains("sometimes: lease_transferred with to=n1 happened with no seed of ")
+                .contains("sometimes: event(lease.transferred) with to=n1 happened with no seed")
+                .containsPattern("lease_transferred with to=n2 +1 of 1")
+                .doesNotContain("to=n2 happened");
+    }
+
     @Test
     void a_gate_is_not_green_when_service_does_not_come_back_or_nobody_sees_it() throws Exception {
         Path file = scenario("20s");

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param acknowledged operations that ended ok, of the variant that had fewest
  * @param recovery what clients had after the last fault, of the variant that had least
  * @param changes kinds of state change that any variant saw, and during which faults
+ * @param unseen of those kinds, the ones that a variant did not see, by its label
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
  */
@@ -31,6 +32,7 @@ public record Reach(
         long acknowledged,
         Recovery recovery,
         ChangesSeen changes,
+        Map<String, List<String>> unseen,
         Map<String, Long> buggified,
         Map<String, Long> outages) {
     /** A run of which nothing is known. */
@@ -39,6 +41,7 @@ public record Reach(
             0,
             Recovery.NO_CALM,
             ChangesSeen.NONE,
+            new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>());
 
@@ -60,8 +63,15 @@ public record Reach(
 
     public Reach {
         faults = Collections.unmodifiableMap(new TreeMap<>(faults));
+        unseen = Collections.unmodifiableMap(new TreeMap<>(unseen));
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         outages = Collections.unmodifiableMap(new TreeMap<>(outages));
+    }
+
+    /** Whether the variant of that label saw a kind of state change. */
+    boolean hasSeen(String variant, String kind) {
+        return changes.kinds().contains(kind)
+                && !unseen.getOrDefault(variant, List.of()).contains(kind);
     }
 
     /** The faults that took effect, and the points that fired. */
@@ -90,6 +100,9 @@ public record Reach(
                             variant.trace().endedAtNanos())
                     .forEach((phase, nanos) -> outages.merge(phase, nanos, Math::max));
         }
+        ChangesSeen changes = result.variants().stream()
+                .map(variant -> variant.course().changes())
+                .reduce(ChangesSeen.NONE, ChangesSeen::or);
         return new Reach(
                 faults,
                 result.variants().stream()
@@ -100,11 +113,23 @@ public record Reach(
                         .map(Reach::recovery)
                         .min(Recovery::compareTo)
                         .orElse(Recovery.NO_CALM),
-                result.variants().stream()
-                        .map(variant -> variant.course().changes())
-                        .reduce(ChangesSeen.NONE, ChangesSeen::or),
+                changes,
+                unseen(result, changes),
                 buggified,
                 outages);
+    }
+
+    private static Map<String, List<String>> unseen(RunResult result, ChangesSeen byAny) {
+        TreeMap<String, List<String>> unseen = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            List<String> own = variant.course().changes().kinds();
+            List<String> others =
+                    byAny.kinds().stream().filter(kind -> !own.contains(kind)).toList();
+            if (!others.isEmpty()) {
+                unseen.put(variant.variant().label(), others);
+            }
+        }
+        return unseen;
     }
 
     private static List<FaultWindow> effectiveFaults(VariantResult variant) {

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.swarm;
 
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -71,7 +72,7 @@ public record Swarm(
      * How many runs of a file saw what has to happen sometimes. A single seed need not: it has a
      * part of the faults.
      *
-     * @param what as the file has it
+     * @param what as the file has it, and the variant where the file compares
      * @param share runs in which it happened at least once
      */
     public record Sometimes(File file, String what, Share share) {}
@@ -188,26 +189,36 @@ public record Swarm(
         return classes;
     }
 
-    /** What each file's {@code sometimes} came to over all its seeds. */
+    /**
+     * What each file's {@code sometimes} came to over all its seeds. As in a single run, each variant
+     * that it is about has to see it itself.
+     */
     public List<Sometimes> sometimes() {
         List<Sometimes> all = new ArrayList<>();
         for (File file : files) {
             List<SwarmRun> ended = runs.stream()
                     .filter(run -> run.file().equals(file.path()) && run.run().isPresent())
                     .toList();
-            file.header().scenarios().stream()
-                    .flatMap(variant -> variant.expectations().sometimes().stream())
-                    .distinct()
-                    .forEach(coverage -> all.add(new Sometimes(
-                            file,
-                            coverage.label(),
-                            new Share(
-                                    (int) ended.stream()
-                                            .filter(run -> saw(run, coverage.stateChange()))
-                                            .count(),
-                                    ended.size()))));
+            for (Scenario scenario : file.header().scenarios()) {
+                String variant = scenario.variant().label();
+                scenario.expectations().sometimes().stream()
+                        .map(coverage -> sometimes(file, variant, coverage, ended))
+                        .distinct()
+                        .forEach(all::add);
+            }
         }
         return all;
+    }
+
+    private static Sometimes sometimes(
+            File file, String variant, Coverage coverage, List<SwarmRun> ended) {
+        long count = ended.stream()
+                .filter(run -> run.reach().hasSeen(variant, coverage.stateChange()))
+                .count();
+        return new Sometimes(
+                file,
+                coverage.label() + (variant.isEmpty() ? "" : " with " + variant),
+                new Share((int) count, ended.size()));
     }
 
     private static boolean saw(SwarmRun run, String stateChange) {

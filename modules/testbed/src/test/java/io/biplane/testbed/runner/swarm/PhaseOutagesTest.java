@@ -29,8 +29,8 @@ class PhaseOutagesTest {
     }
 
     private static SwarmRun run(long seed, Map<String, Long> outages) {
-        Reach reach =
-                new Reach(Map.of(), 1, Reach.Recovery.SERVED, ChangesSeen.NONE, Map.of(), outages);
+        Reach reach = new Reach(
+                Map.of(), 1, Reach.Recovery.SERVED, ChangesSeen.NONE, Map.of(), Map.of(), outages);
         return new SwarmRun(
                 "a.yaml",
                 seed,

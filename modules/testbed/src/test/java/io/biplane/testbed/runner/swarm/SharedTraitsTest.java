@@ -22,6 +22,7 @@ class SharedTraitsTest {
                 1,
                 Reach.Recovery.SERVED,
                 ChangesSeen.NONE,
+                Map.of(),
                 Map.of("liveness.beat_skipped", skippedBeats),
                 Map.of());
         return new SwarmRun(
