@@ -109,7 +109,7 @@ public final class BlameCommand implements Callable<Integer> {
         Blaming.Means means = means();
         try (Interruption.Polling polling = environment.interruption().poll()) {
             Failing failing = Files.isDirectory(target)
-                    ? Failing.inFolder(target)
+                    ? Failing.inFolder(target, "blame")
                     : Failing.ofFile(scenarioFlags.load(target, environment));
             Path picture = picture(failing);
             String buildId = BuildId.running();

@@ -1,6 +1,7 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunDirectory;
 import io.biplane.scenario.language.InvalidScenario;
@@ -10,6 +11,8 @@ import io.biplane.scenario.language.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,21 +21,51 @@ import java.util.Optional;
  * @param file with its seed
  * @param recorded what is known of a past run
  */
-public record Failing(ScenarioFile file, Optional<ReplayLine> recorded) {
+public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
     private static final String SCENARIO = "scenario.yaml";
+
+    /**
+     * A past run that a command was given.
+     *
+     * @param line what identifies it
+     * @param verb of that command, such as {@code blame}
+     */
+    public record Recorded(ReplayLine line, String verb) {
+        private void check(int variant, String digest, String buildId) {
+            if (line.digests().size() <= variant
+                    || line.digests().get(variant).equals(digest)) {
+                return;
+            }
+            String builds = line.buildId().equals(buildId)
+                    ? "; "
+                    : ": this is build " + buildId + ", it was recorded by " + line.buildId() + "; "
+                            + verb + " it with that one, or ";
+            List<String> command = new ArrayList<>(
+                    List.of("biplane", verb, line.file(), "--seed", String.valueOf(line.seed())));
+            command.addAll(line.overrides());
+            throw new CommandFailure(
+                    ExitCode.DIVERGED,
+                    "the run takes another course than when it was recorded" + builds + verb
+                            + " the file: " + String.join(" ", command));
+        }
+    }
 
     /** A file with its seed. */
     public static Failing ofFile(ScenarioFile file) {
         return new Failing(file, Optional.empty());
     }
 
-    /** The run of a folder; one that the simulator did not finish has left its scenario only. */
-    public static Failing inFolder(Path folder) throws InvalidScenario, IOException {
+    /**
+     * The run of a folder; one that the simulator did not finish has left its scenario only.
+     *
+     * @param verb of the command that asks, for what it tells its user
+     */
+    public static Failing inFolder(Path folder, String verb) throws InvalidScenario, IOException {
         if (ReplayLine.read(folder).isEmpty() && Files.isRegularFile(folder.resolve(SCENARIO))) {
             return ofFile(ScenarioFile.load(folder.resolve(SCENARIO), Overrides.NONE));
         }
         RunDirectory past = RunDirectory.read(folder);
-        return new Failing(past.file(), Optional.of(past.line()));
+        return new Failing(past.file(), Optional.of(new Recorded(past.line(), verb)));
     }
 
     /**
@@ -60,20 +93,6 @@ public record Failing(ScenarioFile file, Optional<ReplayLine> recorded) {
 
     /** Ends with a word on the builds when a past run does not repeat. */
     void check(int variant, String digest, String buildId) {
-        if (recorded.isPresent()
-                && recorded.get().digests().size() > variant
-                && !recorded.get().digests().get(variant).equals(digest)) {
-            String recordedBy = recorded.get().buildId();
-            throw new CommandFailure(
-                    io.biplane.cli.process.ExitCode.DIVERGED,
-                    "the run takes another course than when it was recorded"
-                            + (recordedBy.equals(buildId)
-                                    ? ""
-                                    : ": this is build " + buildId + ", it was recorded by "
-                                            + recordedBy + "; shrink it with that one")
-                            + ", or shrink the file: biplane shrink "
-                            + recorded.get().file()
-                            + " --seed " + recorded.get().seed());
-        }
+        recorded.ifPresent(past -> past.check(variant, digest, buildId));
     }
 }

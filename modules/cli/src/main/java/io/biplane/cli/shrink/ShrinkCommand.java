@@ -87,7 +87,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         }
         try (Interruption.Polling polling = environment.interruption().poll()) {
             Failing failing = Files.isDirectory(target)
-                    ? Failing.inFolder(target)
+                    ? Failing.inFolder(target, "shrink")
                     : Failing.ofFile(scenarioFlags.load(target, environment));
             Result result = new Result(out.orElseGet(failing::defaultOut), target);
             String buildId = BuildId.running();

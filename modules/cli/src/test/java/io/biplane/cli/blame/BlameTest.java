@@ -117,11 +117,31 @@ class BlameTest {
         Files.writeString(kept, Files.readString(kept).replace("rate: 10", "rate: 11"));
         assertRefused(
                 5,
-                "takes another course",
+                "takes another course than when it was recorded; blame the file: biplane blame "
+                        + file + " --seed 10\n",
                 "blame",
                 "" + store.resolve("latest"),
                 "--out",
                 "" + folder.resolve("past.svg"));
+    }
+
+    /** Without its flags the file would make another run. */
+    @Test
+    void a_run_of_another_build_is_told_with_the_command_that_blames_its_file() throws Exception {
+        Path run = Files.createDirectories(folder.resolve("run"));
+        Files.writeString(run.resolve("scenario.yaml"), STILL);
+        Files.writeString(
+                run.resolve("replay.txt"),
+                "biplane replay still.yaml --seed 10 --set horizon=8s"
+                        + "  # seed=10 build=0.0.1-old trace=00000000000000aa\n");
+        assertRefused(
+                5,
+                "it was recorded by 0.0.1-old; blame it with that one, or blame the file:"
+                        + " biplane blame still.yaml --seed 10 --set horizon=8s\n",
+                "blame",
+                run.toString(),
+                "--out",
+                folder.resolve("out.svg").toString());
     }
 
     /** How many futures fail that begin with the run. */
