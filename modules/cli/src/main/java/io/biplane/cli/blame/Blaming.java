@@ -74,9 +74,11 @@ final class Blaming {
         BooleanSupplier over = () -> environment.interruption().isRequested()
                 || environment.nanos().getAsLong() - startedAt > means.budgetNanos();
         Bisection bisection = new Bisection(baseline.endNanos(), means.futures());
+        boolean isCutShort = baseline.failure().kind().endsRun()
+                && baseline.endNanos() < scenario.horizonNanos();
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
-            Futures futures =
-                    new Futures(judge, written, baseline.failure(), threads.executor(), over);
+            Futures futures = new Futures(
+                    judge, written, baseline.failure(), isCutShort, threads.executor(), over);
             for (int i = 0; i < means.moments() && !over.getAsBoolean(); i++) {
                 OptionalLong next = bisection.next();
                 if (next.isPresent()) {
@@ -94,11 +96,7 @@ final class Blaming {
                             : ExitCode.INCONCLUSIVE,
                     "no future was tried to its end; give it a larger --budget");
         }
-        Around around = Around.of(
-                scenario,
-                judge,
-                bisection.turn(),
-                Math.min(baseline.judged().endedAtNanos(), baseline.endNanos()));
+        Around around = Around.of(scenario, judge, bisection.turn(), lastSafeNanos(baseline));
         return new Found(
                 new Blame(
                         baseline.failure(),
@@ -107,6 +105,17 @@ final class Blaming {
                         around,
                         replay(named, bisection.turn())),
                 !over.getAsBoolean());
+    }
+
+    /**
+     * How far the run can be made without what ends it. One that reaches its horizon goes on to the
+     * recovery and the final reads, where an invariant may break, too.
+     */
+    private static long lastSafeNanos(Baseline baseline) {
+        long nanos = Math.min(baseline.judged().endedAtNanos(), baseline.endNanos());
+        return baseline.failure().kind().endsRun()
+                ? Math.min(nanos, baseline.scenario().horizonNanos() - 1)
+                : nanos;
     }
 
     /** The run as far as it matters; all of it where the failure does not come back without. */

@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param written what the file says is to happen, by the seed that draws it
  * @param wanted the kind of failure that counts
+ * @param isCutShort whether they may end at the horizon: what counts has ended the run before it
  * @param executor runs them
  * @param over polled between events: the budget has ended, or the user has had enough
  */
@@ -33,6 +34,7 @@ record Futures(
         Judge judge,
         Rewritten written,
         FailureClass wanted,
+        boolean isCutShort,
         Executor executor,
         BooleanSupplier over) {
     /**
@@ -66,7 +68,7 @@ record Futures(
         }
         Scenario future = written.from(reseeding);
         RunRequest request = RunRequest.measuring(judge.header(future), over).reseeded(reseeding);
-        return wanted.kind().endsRun()
+        return isCutShort
                 ? crashes(request.inspecting(untilHorizon(future)))
                 : SeedRun.measure(judge.engine(), request, RunObserver.NONE)
                         .map(run -> run.failures().contains(wanted));

@@ -1,0 +1,87 @@
+package io.biplane.cli.blame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.cli.Session;
+import io.biplane.kernel.fault.HostFault;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ScenarioEngine;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** {@code blame} of a run that an invariant has ended, and which so has no results. */
+class BlamedInvariantTest {
+    private static final ScenarioEngine REAL = ScenarioEngine.installed().orElseThrow();
+
+    /**
+     * The disk of n3 keeps nothing, which shows when n3 comes back from a loss of power. So the run
+     * can be saved until it is drawn who loses power, and not from there on.
+     */
+    private static final String ONE_OF_THREE = """
+            scenario: one node loses power
+            clusters: { e: { nodes: 3, version: "24.1", storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+            load: { kv: { workload: kv, clients: 1, rate: 10/s, read_percent: 0, keys: 5, timeout: 1s } }
+            timeline:
+              - { at: 500ms, id: dark, power_off: any_node, for: 200ms }
+            warmup: 0s
+            lockstep: true
+            """;
+
+    @TempDir
+    private Path folder;
+
+    /** No step announces the fault, so that no invariant allows for it. */
+    private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
+        InvocationHandler planting = (proxy, method, arguments) -> {
+            if (method.getName().equals("simulationMade")) {
+                Simulation simulation = (Simulation) arguments[1];
+                simulation.at(
+                        1_500_000_000L,
+                        () -> simulation.host("n3").begin(new HostFault.LostSyncs()));
+            }
+            return method.invoke(observer, arguments);
+        };
+        return REAL.run(request, (RunObserver) Proxy.newProxyInstance(
+                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, planting));
+    }
+
+    private String blame(String horizon) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("dark.yaml"), ONE_OF_THREE + "horizon: " + horizon + "\n");
+        Session session = new Session().with((ScenarioEngine) BlamedInvariantTest::losingSyncs);
+        int code = session.run(
+                "blame",
+                file.toString(),
+                "--seed=1",
+                "--futures=4",
+                "--moments=2",
+                "--jobs=1",
+                "--out=" + folder.resolve("dark.svg"));
+        assertThat(code).as(session.out() + session.err()).isZero();
+        return session.out();
+    }
+
+    @Test
+    void futures_fail_once_the_node_with_the_bad_disk_has_lost_power() throws Exception {
+        assertThat(blame("2s"))
+                .startsWith("DurableStaysDurable: ")
+                .contains("0.000s    1 of 4 ", "0.650s    4 of 4 ", "0.500s  dark: power_off n3");
+    }
+
+    /** The node comes back while the cluster recovers for the final reads. */
+    @Test
+    void an_invariant_that_breaks_behind_the_horizon_is_waited_for() throws Exception {
+        assertThat(blame("1200ms"))
+                .startsWith("DurableStaysDurable: ")
+                .contains("0.000s    1 of 4 ", "0.600s    4 of 4 ", "0.500s  dark: power_off n3");
+    }
+}
