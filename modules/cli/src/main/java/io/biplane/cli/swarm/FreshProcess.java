@@ -29,12 +29,16 @@ record FreshProcess(BooleanSupplier interrupted) {
     /** How {@link SeedRun#crash()} says where a run stopped. */
     private static final Pattern STOPPED = Pattern.compile("([0-9.]+)s, event ([0-9]+): ");
 
+    /** What stands between the same two in the log of a run that has crashed. */
+    private static final String LOGGED_STOP = "s virtual, event ";
+
     /**
      * Compares a run with one in another process.
      *
      * @param run that was broken
      * @param arguments of {@code biplane run} that make it
      * @param store folder for its report; made
+     * @throws IOException when the other process left neither results nor word of a crash
      */
     SwarmRun.Confirmation confirm(SeedRun run, List<String> arguments, Path store)
             throws IOException {
@@ -43,8 +47,10 @@ record FreshProcess(BooleanSupplier interrupted) {
         command.add("run");
         command.addAll(arguments);
         command.addAll(List.of("--out", store.toString(), "--quiet", "--color", "never"));
-        return exitCode(command, store.resolve("output.txt")).isPresent()
-                ? compare(run, store)
+        OptionalInt code = exitCode(command, store.resolve("output.txt"));
+        // "current" points to the run even when it did not come to its end.
+        return code.isPresent()
+                ? compare(run, store.resolve("current"), code.getAsInt())
                 : SwarmRun.Confirmation.MISSING;
     }
 
@@ -82,20 +88,22 @@ record FreshProcess(BooleanSupplier interrupted) {
         }
     }
 
-    private static SwarmRun.Confirmation compare(SeedRun run, Path store) throws IOException {
-        // "current" points to the run even when it did not come to its end.
-        Path folder = store.resolve("current");
-        if (!Files.isDirectory(folder)) {
-            return SwarmRun.Confirmation.MISSING;
+    private static SwarmRun.Confirmation compare(SeedRun run, Path folder, int exitCode)
+            throws IOException {
+        Optional<ReplayLine> line = ReplayLine.read(folder);
+        Path log = folder.resolve("biplane.log");
+        String logged =
+                Files.isRegularFile(log) ? Files.readString(log, StandardCharsets.UTF_8) : "";
+        if (line.isEmpty() && !logged.contains(LOGGED_STOP)) {
+            throw new IOException("its process ended with " + exitCode
+                    + " before the run did; what it said is in output.txt there");
         }
         boolean isSame;
         if (run.ending() == SeedRun.Ending.CRASHED) {
             Matcher stopped = STOPPED.matcher(run.crash());
             isSame = stopped.find()
-                    && Files.readString(folder.resolve("biplane.log"), StandardCharsets.UTF_8)
-                            .contains(stopped.group(1) + "s virtual, event " + stopped.group(2));
+                    && logged.contains(stopped.group(1) + LOGGED_STOP + stopped.group(2));
         } else {
-            Optional<ReplayLine> line = ReplayLine.read(folder);
             isSame = line.map(ReplayLine::digests)
                     .equals(Optional.of(
                             run.variants().stream().map(SeedRun.Variant::digest).toList()));

@@ -99,7 +99,8 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
             wish.from()
                     .tell(new ToWorker.Refused("the swarm is run by build " + work.build()
                             + ", this is " + wish.build()
-                            + "; a seed may come to another result in another build"));
+                            + "; a seed may come to another result in another build, so start"
+                            + " the worker from the swarm's"));
             return this;
         }
         if (closing) {

@@ -1,0 +1,154 @@
+package io.biplane.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.random.SimRandom;
+import io.biplane.cli.process.BuildId;
+import io.biplane.clustered.coordinator.Results;
+import io.biplane.clustered.coordinator.SwarmCoordinator;
+import io.biplane.clustered.lease.Leases;
+import io.biplane.clustered.message.ToWorker;
+import io.biplane.clustered.system.HostPort;
+import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.workload.ClientOperation;
+import io.biplane.testbed.workload.Workload;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** What a swarm and a worker say when the other process is of no use. */
+class SwarmOtherProcessTest {
+    /** False in every process but that of the tests. */
+    private static final AtomicBoolean IS_FIRST_PROCESS = new AtomicBoolean();
+
+    private static final String SMALL = """
+            scenario: a workload that ends every other process
+            horizon: 2s
+            clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+            load: { kv: { workload: %s, clients: 1, rate: 10/s } }
+            timeline: [{ at: 500ms, pause: n2, for: 100ms }]
+            warmup: 0s
+            """.replace("%s", Fatal.class.getName());
+
+    @TempDir
+    private Path folder;
+
+    /** Ends any other process amid its run, as a machine that is short of memory does. */
+    static final class Fatal implements Workload {
+        @Override
+        public List<String> schema() {
+            return List.of("CREATE TABLE numbers (id INT8 PRIMARY KEY)");
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            if (!IS_FIRST_PROCESS.get()) {
+                Runtime.getRuntime().halt(137);
+            }
+            return ClientOperation.write(
+                    "add", "UPSERT INTO numbers VALUES ($1)", List.of((int) number), number);
+        }
+    }
+
+    /** Keeps what a coordinator tells of its workers. */
+    private record Heard(List<String> lines) implements Results {
+        @Override
+        public void ended(int job, SwarmRun run) {
+            lines.add("ended " + job);
+        }
+
+        @Override
+        public void joined(String worker, int slots) {
+            lines.add("joined " + worker);
+        }
+
+        @Override
+        public void left(String worker) {
+            lines.add("left " + worker);
+        }
+
+        @Override
+        public void stopped() {}
+    }
+
+    @BeforeAll
+    static void markThisProcess() {
+        IS_FIRST_PROCESS.set(true);
+    }
+
+    private int gate(Session session, String text) throws Exception {
+        Path file = Files.writeString(folder.resolve("small.yaml"), text);
+        return session.with("BIPLANE_OUT", folder.resolve("store").toString())
+                .run("swarm", "" + file, "--seeds=1", "--gate", "--floor=canary=0", "--repeat=1");
+    }
+
+    /** Nothing else is missed, so the verdict is the other process's doing. */
+    @Test
+    @Tag("nightly")
+    void a_gate_is_not_green_when_the_process_that_repeats_runs_dies() throws Exception {
+        Session session = new Session();
+        assertThat(gate(session, SMALL)).as(session.out() + session.err()).isEqualTo(3);
+        assertThat(session.out())
+                .contains("repeated: 1 runs could not be made again", "INCONCLUSIVE  1 of 1 runs");
+        assertThat(SurefireReport.of(folder.resolve("store/latest/junit.xml"))
+                        .get("swarm.floors")
+                        .getTestCases())
+                .hasSize(1);
+        assertThat(session.err())
+                .containsPattern("no other process could make some runs again: .*output.txt\n");
+        assertThat(folder.resolve("store/latest/repeated/output.txt")).exists();
+    }
+
+    /** A run that was not made to its end has taken no other course. */
+    @Test
+    @Tag("nightly")
+    void a_failure_stays_one_when_the_process_that_confirms_it_dies() throws Exception {
+        Session session = new Session();
+        assertThat(gate(session, SMALL + "expect: { overall: { kv.max: < 1ms } }\n"))
+                .as(session.out() + session.err())
+                .isEqualTo(1);
+        assertThat(session.out())
+                .contains("seed 1  kv.max < 1ms  (not run in a fresh process)")
+                .doesNotContain("ANOTHER COURSE");
+        assertThat(session.err())
+                .containsPattern("no report of seed 1 in .*small-s1: its process ended with 137");
+    }
+
+    @Test
+    @Tag("nightly")
+    @Timeout(120)
+    void a_worker_of_another_build_is_told_both_builds_and_what_to_do() {
+        Leases leases = new Leases(1, Set.of());
+        leases.open(1);
+        SwarmCoordinator.Work work = new SwarmCoordinator.Work(
+                "0.0.1-old",
+                new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", SMALL)), List.of(), 1),
+                number -> new ToWorker.Job(number, 0, 1, List.of()),
+                leases);
+        Heard heard = new Heard(new CopyOnWriteArrayList<>());
+        try (SwarmCoordinator swarm =
+                SwarmCoordinator.start(HostPort.parse("127.0.0.1:0"), work, heard)) {
+            Session worker = new Session();
+            assertThat(worker.run("worker", "--join=" + swarm.address(), "--out=" + folder))
+                    .as(worker.err())
+                    .isEqualTo(2);
+            assertThat(worker.err().lines())
+                    .last()
+                    .isEqualTo("biplane: refused: the swarm is run by build 0.0.1-old, this is "
+                            + BuildId.running()
+                            + "; a seed may come to another result in another build, so start the"
+                            + " worker from the swarm's");
+            assertThat(heard.lines()).isEmpty();
+        }
+    }
+}
