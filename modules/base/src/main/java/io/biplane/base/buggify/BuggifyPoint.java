@@ -43,6 +43,10 @@ public enum BuggifyPoint {
             "a log's journal, from its start on, has a snapshot every 5 events, and deletes them"),
     JOURNAL_SYNCS_ALONE(
             "journal.syncs_alone", 0.25, "of the writes that wait for a sync, one gets it"),
+    RECORDS_REWRITTEN_EARLY(
+            "records.rewritten_early",
+            0.25,
+            "the file of a node's records is written anew, however short it is"),
     SNAPSHOT_SMALL_PARTS(
             "snapshot.small_parts",
             0.5,

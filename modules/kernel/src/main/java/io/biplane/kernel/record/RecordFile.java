@@ -2,6 +2,8 @@ package io.biplane.kernel.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.biplane.base.buggify.Buggify;
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.kernel.host.Disk.SyncListener;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kernel.host.Records;
@@ -66,12 +68,15 @@ public final class RecordFile implements Records {
             return;
         }
         frames.append(body(name, content));
-        if (frames.lengthBytes() > REWRITTEN_FROM_BYTES) {
-            rewriteIfOld();
+        if (Buggify.at(BuggifyPoint.RECORDS_REWRITTEN_EARLY)) {
+            rewriteIfLongerThan(0);
+        } else if (frames.lengthBytes() > REWRITTEN_FROM_BYTES) {
+            rewriteIfLongerThan(OLD_FACTOR);
         }
     }
 
-    private void rewriteIfOld() {
+    /** @param factor times what counts in the file */
+    private void rewriteIfLongerThan(int factor) {
         List<byte[]> bodies = new ArrayList<>();
         long liveBytes = 0;
         for (var record : latest.entrySet()) {
@@ -79,7 +84,7 @@ public final class RecordFile implements Records {
             bodies.add(body);
             liveBytes += Frame.HEADER_BYTES + body.length;
         }
-        if (frames.lengthBytes() > OLD_FACTOR * liveBytes) {
+        if (frames.lengthBytes() > factor * liveBytes) {
             frames.replace(bodies);
         }
     }

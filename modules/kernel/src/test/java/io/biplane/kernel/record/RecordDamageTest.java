@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.biplane.base.buggify.Buggify;
+import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -136,6 +140,21 @@ class RecordDamageTest {
         int tail = Math.min(next.content.length, torn.length);
         System.arraycopy(torn, tail, mixed, tail, torn.length - tail);
         assertThat(readBy(mixed)).isEqualTo("{a=one, b=new}");
+    }
+
+    /** A hundred writes are far too few for a rewrite of its own accord. */
+    @Test
+    void when_aRunRewritesEarly_then_theFileStaysTinyAndLosesNothing() {
+        Buggify points = new Buggify(
+                EnumSet.of(BuggifyPoint.RECORDS_REWRITTEN_EARLY), name -> new SimRandom(1, name));
+        write("b", "kept");
+        points.within(() -> {
+            for (int i = 0; i < 100; i++) {
+                write("a", "content " + i);
+                assertThat(readBy(file.content)).isEqualTo("{a=content " + i + ", b=kept}");
+            }
+        });
+        assertThat(Frame.in(file.content)).hasSizeLessThan(20);
     }
 
     @Test
