@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import io.biplane.junit.instance.TestBody;
+import io.biplane.junit.logs.NodesOffConsole;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
@@ -100,7 +101,7 @@ final class Trial {
                         new ActorTrial(plan.test(), body, claims, seed).run(folder),
                         Course.NONE,
                         Set.of())
-                : runClusters(seed, part, folder);
+                : NodesOffConsole.during(() -> runClusters(seed, part, folder));
     }
 
     private Run runClusters(long seed, Part part, Optional<Path> folder) {

@@ -13,7 +13,7 @@ import java.util.List;
  * comes after this one, and may say otherwise.
  */
 public final class QuietLogs extends ContextAwareBase implements Configurator {
-    private static final List<String> SIMULATED = List.of("akka", "io.biplane", "net.openhft");
+    static final List<String> SIMULATED = List.of("akka", "io.biplane", "net.openhft");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {

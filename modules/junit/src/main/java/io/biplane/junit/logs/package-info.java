@@ -1,7 +1,8 @@
 /**
  * How loud simulated nodes are in a test.
  *
- * <p>Entry type: {@link io.biplane.junit.logs.QuietLogs}, which Logback finds as a service.
+ * <p>Entry types: {@link io.biplane.junit.logs.QuietLogs}, which Logback finds as a service;
+ * {@link io.biplane.junit.logs.NodesOffConsole}, within which a test's clusters run.
  *
  * <p>Left out: the logs of nodes in reports, which take every line that a logger's level lets pass.
  *
