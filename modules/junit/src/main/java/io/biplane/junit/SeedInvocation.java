@@ -4,9 +4,11 @@ import io.biplane.junit.Trial.Run;
 import io.biplane.junit.instance.OwnLifecycle;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Attachment;
+import io.biplane.junit.seeds.Folders;
 import io.biplane.junit.seeds.Found;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
+import io.biplane.report.past.TestFolder;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -18,7 +20,6 @@ import org.opentest4j.TestAbortedException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,8 @@ record SeedInvocation(
 
     private Run reported(Trial trial, Part part, Path folder) {
         try {
-            Files.createDirectories(folder);
+            Folders.makeEmpty(folder);
+            TestFolder.mark(folder, FailureText.replay(plan.test(), wanted.seed(), part));
             Run run = trial.run(wanted.seed(), part, Optional.of(folder));
             if (run.result().run().isPresent()) {
                 for (ReportWriter writer : ReportWriter.installed()) {

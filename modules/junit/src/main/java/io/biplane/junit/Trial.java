@@ -27,6 +27,10 @@ import io.biplane.testbed.runner.sweep.FailureClass;
 
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -107,6 +111,7 @@ final class Trial {
     private Run runClusters(long seed, Part part, Optional<Path> folder) {
         ScenarioFile file = file(seed, part);
         RunHeader header = header(file, seed, part);
+        folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
         List<VariantResult> results = new ArrayList<>();
         Leader leader = new Leader(file, seed, part);
         for (Scenario scenario : header.scenarios()) {
@@ -126,6 +131,14 @@ final class Trial {
             }
         }
         return Run.of(TrialResult.of(RunResult.of(header, results)), leader);
+    }
+
+    private static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text, StandardCharsets.UTF_8);
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException("cannot write " + file, unwritable);
+        }
     }
 
     private static RunRequest request(RunHeader header, Optional<Path> folder) {

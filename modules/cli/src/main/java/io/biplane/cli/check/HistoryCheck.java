@@ -83,12 +83,9 @@ public final class HistoryCheck {
             return List.of(new Part(source, ""));
         }
         List<Part> parts = new ArrayList<>();
-        RunDirectory past = RunDirectory.read(source);
-        for (Scenario scenario : past.file().scenarios(past.line().seed())) {
-            String label = scenario.variant().label();
-            Path folder =
-                    label.isEmpty() ? source : source.resolve(scenario.variant().fileName());
-            parts.add(new Part(folder.resolve(HISTORY), label));
+        for (Scenario scenario : RunDirectory.variants(source)) {
+            Path history = RunDirectory.filesOf(source, scenario).resolve(HISTORY);
+            parts.add(new Part(history, scenario.variant().label()));
         }
         return parts;
     }

@@ -35,9 +35,8 @@ public final class RunCheck {
 
     /** By variant. */
     public static List<Findings> of(Path source) throws IOException, InvalidScenario {
-        RunDirectory past = RunDirectory.read(source);
         List<Findings> all = new ArrayList<>();
-        for (Scenario scenario : past.file().scenarios(past.line().seed())) {
+        for (Scenario scenario : RunDirectory.variants(source)) {
             all.add(ofVariant(source, scenario));
         }
         return all;
@@ -45,8 +44,7 @@ public final class RunCheck {
 
     private static Findings ofVariant(Path source, Scenario scenario) throws IOException {
         String label = scenario.variant().label();
-        Path folder =
-                label.isEmpty() ? source : source.resolve(scenario.variant().fileName());
+        Path folder = RunDirectory.filesOf(source, scenario);
         List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY)).stream()
                 .map(RunCheck::event)
                 .toList();

@@ -11,7 +11,6 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.report.cone.ConePage;
 import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
@@ -47,8 +46,6 @@ import java.util.stream.Stream;
  * messages that a picture shows. So neither needs more room than any other run.
  */
 public final class PicturedRun {
-    private static final String SCENARIO = "scenario.yaml";
-
     private final CliEnvironment environment;
     private final Path folder;
     private final RunHeader header;
@@ -66,9 +63,9 @@ public final class PicturedRun {
     /** The run of a folder; one that the simulator did not finish has left its scenario only. */
     public static PicturedRun of(CliEnvironment environment, Path folder)
             throws InvalidScenario, IOException {
-        Path scenario = folder.resolve(SCENARIO);
-        if (ReplayLine.read(folder).isEmpty() && Files.isRegularFile(scenario)) {
-            ScenarioFile file = ScenarioFile.load(scenario, Overrides.NONE);
+        Optional<ScenarioFile> crashed = RunDirectory.ofCrash(folder);
+        if (crashed.isPresent()) {
+            ScenarioFile file = crashed.get();
             String build = BuildId.running();
             return new PicturedRun(
                     environment,

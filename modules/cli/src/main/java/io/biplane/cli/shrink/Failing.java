@@ -9,7 +9,6 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,6 @@ import java.util.Optional;
  * @param recorded what is known of a past run
  */
 public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
-    private static final String SCENARIO = "scenario.yaml";
-
     /**
      * A past run that a command was given.
      *
@@ -61,8 +58,9 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
      * @param verb of the command that asks, for what it tells its user
      */
     public static Failing inFolder(Path folder, String verb) throws InvalidScenario, IOException {
-        if (ReplayLine.read(folder).isEmpty() && Files.isRegularFile(folder.resolve(SCENARIO))) {
-            return ofFile(ScenarioFile.load(folder.resolve(SCENARIO), Overrides.NONE));
+        Optional<ScenarioFile> crashed = RunDirectory.ofCrash(folder);
+        if (crashed.isPresent()) {
+            return ofFile(crashed.get());
         }
         RunDirectory past = RunDirectory.read(folder);
         return new Failing(past.file(), Optional.of(new Recorded(past.line(), verb)));

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,7 +48,7 @@ public final class Attachment {
 
     /** The same files under another name take no room; a copy does, where there are no links. */
     private static void link(Path from, Path to) throws IOException {
-        empty(to);
+        Folders.makeEmpty(to);
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Path target = to.resolve(from.relativize(file).toString());
@@ -61,17 +60,6 @@ public final class Attachment {
                     Files.createLink(target, file);
                 } catch (UnsupportedOperationException | IOException noLinks) {
                     Files.copy(file, target);
-                }
-            }
-        }
-    }
-
-    /** It has what an earlier run left. */
-    private static void empty(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!file.equals(folder)) {
-                    Files.delete(file);
                 }
             }
         }
