@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import io.biplane.junit.bytecode.WrittenElements;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.seeds.Corpus;
 import io.biplane.junit.seeds.Folders;
@@ -120,7 +121,12 @@ record TestPlan(
             throw refused(name, own + ": name a whole number from 0 on");
         }
         BiplaneTest test = method.getAnnotation(BiplaneTest.class);
-        if (test != null && (test.seeds() != SEEDS_DEFAULT || !test.budget().isEmpty())) {
+        if (test == null) {
+            return;
+        }
+        boolean namesSeeds = test.seeds() != SEEDS_DEFAULT
+                || WrittenElements.of(method, BiplaneTest.class).contains("seeds");
+        if (namesSeeds || !test.budget().isEmpty()) {
             throw refused(
                     name,
                     own + " and @BiplaneTest("

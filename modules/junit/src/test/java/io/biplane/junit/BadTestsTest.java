@@ -86,6 +86,14 @@ class BadTestsTest {
         }
     }
 
+    static class SeedAndUsualSeeds {
+        @BiplaneTest(seeds = TestPlan.SEEDS_DEFAULT)
+        @Seed(3)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+        }
+    }
+
     static class SeedAndBudget {
         @BiplaneTest(budget = "5s")
         @Seed(3)
@@ -270,6 +278,7 @@ class BadTestsTest {
                 Arguments.of(Repeated.class, "@BiplaneTest and @RepeatedTest contradict"),
                 Arguments.of(Parameterized.class, "@BiplaneTest and @ParameterizedTest contradict"),
                 Arguments.of(SeedAndSeeds.class, "@Seed(3) and @BiplaneTest(seeds = 5) contradict"),
+                Arguments.of(SeedAndUsualSeeds.class, "and @BiplaneTest(seeds = 10) contradict"),
                 Arguments.of(SeedAndBudget.class, "and @BiplaneTest(budget = \"5s\") contradict"),
                 Arguments.of(TimelessActors.class, "lets no time pass"),
                 Arguments.of(PreparedOnce.class, "@BeforeAll prepare() prepares an instance that"),

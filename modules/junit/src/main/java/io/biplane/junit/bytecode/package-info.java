@@ -6,6 +6,9 @@
  * there is none, to the class that the call names. Of such an instance, all that a library may call
  * is reached too. This is rapid type analysis (Bacon and Sweeney, OOPSLA 1996).
  *
+ * <p>{@link io.biplane.junit.bytecode.WrittenElements} tells what is written in an annotation from
+ * its defaults.
+ *
  * <p>Left out: jars other than the test's own, Biplane itself, and calls by reflection.
  *
  * <p>Decisions: docs/decisions/0271.
