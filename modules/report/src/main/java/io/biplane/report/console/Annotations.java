@@ -18,8 +18,8 @@ import java.util.Map;
 
 /**
  * What was broken, as annotations of the scenario file's lines for a code host. The most relevant
- * come first, since few are shown: a run that did not come to its end, then checks, then bounds,
- * and of those what most runs broke.
+ * come first, since few are shown: a run that did not come to its end, then what always has to
+ * hold, steps, bounds, and what did not happen; of each what most runs broke.
  */
 public final class Annotations {
     private static final Comparator<Found> MOST_RELEVANT_FIRST = Comparator.comparing(
@@ -32,7 +32,17 @@ public final class Annotations {
     private enum Kind {
         CRASH,
         CHECK,
-        THRESHOLD
+        STEP,
+        THRESHOLD,
+        ABSENCE;
+
+        static Kind of(CheckResult check) {
+            return switch (check.kind()) {
+                case ALWAYS -> CHECK;
+                case STEP -> STEP;
+                case SOMETIMES -> ABSENCE;
+            };
+        }
     }
 
     /** An expectation, where it is written. */
@@ -121,7 +131,9 @@ public final class Annotations {
     private void add(List<CheckResult> checks, List<ThresholdResult> thresholds, String which) {
         for (CheckResult check : checks) {
             if (check.outcome() == Outcome.BROKEN) {
-                add(new Broken(Kind.CHECK, check.position(), check.name()), which + check.detail());
+                add(
+                        new Broken(Kind.of(check), check.position(), check.name()),
+                        which + check.detail());
             }
         }
         for (ThresholdResult threshold : thresholds) {
