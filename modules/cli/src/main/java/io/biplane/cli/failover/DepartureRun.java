@@ -1,8 +1,10 @@
 package io.biplane.cli.failover;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.node.change.NodeChange;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.scenario.model.Scenario;
@@ -14,6 +16,7 @@ import io.biplane.testbed.runner.api.RunObserver;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +40,11 @@ final class DepartureRun implements RunObserver {
     /** Ranges whose lease another node is about to take, likewise. */
     private final Map<RangeId, Long> free = new TreeMap<>();
 
+    /** How many elections each range has had while hosts were going. */
+    private final Map<RangeId, Long> campaigns = new TreeMap<>();
+    /** How many of them came before each sample of a lease. */
+    private final Map<Phase.Sample, Long> elections = new LinkedHashMap<>();
+
     private final List<RawSample> operations = new ArrayList<>();
     private boolean isOver;
 
@@ -53,6 +61,15 @@ final class DepartureRun implements RunObserver {
      */
     boolean isOver() {
         return isOver;
+    }
+
+    @Override
+    public void simulationMade(Scenario scenario, Simulation simulation) {
+        simulation.trace().onMeasurement((host, measurement) -> {
+            if (measurement instanceof LeaseMeasurement.Campaigned begun && !going.isEmpty()) {
+                campaigns.merge(begun.range(), 1L, Long::sum);
+            }
+        });
     }
 
     @Override
@@ -76,7 +93,10 @@ final class DepartureRun implements RunObserver {
         if (change instanceof KvServerChange.LeaseAcquired lease) {
             Long from = free.remove(lease.range());
             if (from != null) {
-                add(Felt.LEASE, lease.range().toString(), from, atNanos);
+                elections.put(
+                        add(Felt.LEASE, lease.range().toString(), from, atNanos),
+                        campaigns.getOrDefault(lease.range(), 0L));
+                campaigns.remove(lease.range());
             }
         } else if (change instanceof KvServerChange.LeaseExpired ended) {
             free.putIfAbsent(ended.range(), going.firstEntry().getValue());
@@ -106,9 +126,11 @@ final class DepartureRun implements RunObserver {
         }
     }
 
-    private void add(Felt phase, String of, long since, long atNanos) {
-        felt.get(phase).add(new Phase.Sample(seed, of, atNanos - since));
+    private Phase.Sample add(Felt phase, String of, long since, long atNanos) {
+        Phase.Sample sample = new Phase.Sample(seed, of, atNanos - since);
+        felt.get(phase).add(sample);
         lasting.merge(since, atNanos, Math::max);
+        return sample;
     }
 
     @Override
@@ -122,6 +144,11 @@ final class DepartureRun implements RunObserver {
     /** All times of one phase, in the order they happened. */
     List<Phase.Sample> samples(Felt phase) {
         return felt.get(phase);
+    }
+
+    /** How many elections a range had until its lease was taken, of a sample of leases. */
+    long elections(Phase.Sample lease) {
+        return elections.get(lease);
     }
 
     /** Adds what answers took; to be called once, when the run is over. */

@@ -24,7 +24,7 @@ final class DepartureTable {
         for (Phase phase : cell.phases()) {
             if (phase.samples().isEmpty() && phase.published().isPresent()
                     || phase.inside() < phase.samples().size()) {
-                if (departure == Departure.ZONE_LOSS && isElectedAgain(phase)) {
+                if (departure == Departure.ZONE_LOSS && isElectedAgain(phase, runs)) {
                     rows.note(departure.words() + ": " + FailoverTable.SECOND_ELECTION);
                 } else {
                     rows.unexplained(cell, phase.name());
@@ -40,13 +40,17 @@ final class DepartureTable {
     }
 
     /** Whether these are leases, and one more election explains all that are outside. */
-    private static boolean isElectedAgain(Phase phase) {
+    private static boolean isElectedAgain(Phase phase, List<DepartureRun> runs) {
         Published published = phase.published().orElseThrow();
         return phase.name().equals(Felt.LEASE.words())
                 && !phase.samples().isEmpty()
-                && phase.nanos().stream()
-                        .allMatch(nanos ->
-                                published.holds(nanos) || published.holdsWithSecondElection(nanos));
+                && runs.stream().allMatch(run -> isElectedAgain(published, run));
+    }
+
+    private static boolean isElectedAgain(Published published, DepartureRun run) {
+        return run.samples(Felt.LEASE).stream()
+                .allMatch(lease -> published.holds(lease.nanos())
+                        || published.holdsWithSecondElection(lease.nanos(), run.elections(lease)));
     }
 
     PhaseRows rows() {

@@ -15,6 +15,7 @@ import io.biplane.kvserver.change.NodeState;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunObserver;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ final class FailoverRun implements RunObserver {
     private final Set<RangeId> asked = new TreeSet<>();
     /** What has happened to each range of the node, in nanoseconds since the failure. */
     private final Map<RangeId, Map<Moment, Long>> moments = new TreeMap<>();
+    /** When other nodes began elections of each range, likewise. */
+    private final Map<RangeId, List<Long>> campaigns = new TreeMap<>();
     /** When stores withdrew their support for the node, by their hosts. */
     private final Map<String, Long> withdrawals = new TreeMap<>();
 
@@ -63,7 +66,8 @@ final class FailoverRun implements RunObserver {
                         seed,
                         lease.getKey().toString(),
                         asked.contains(lease.getKey()),
-                        moments.getOrDefault(lease.getKey(), Map.of())))
+                        moments.getOrDefault(lease.getKey(), Map.of()),
+                        campaigns.getOrDefault(lease.getKey(), List.of())))
                 .toList();
     }
 
@@ -153,6 +157,8 @@ final class FailoverRun implements RunObserver {
         } else if (measurement instanceof LeaseMeasurement.SupportWithdrawn withdrawn
                 && Failure.HOST.equals(withdrawn.peer().toString())) {
             withdrawals.putIfAbsent(host, sinceNanos());
+        } else if (measurement instanceof LeaseMeasurement.Campaigned begun) {
+            campaigns.computeIfAbsent(begun.range(), none -> new ArrayList<>()).add(sinceNanos());
         } else if (measurement instanceof LeaseMeasurement.Served served
                 && has(served.range(), Moment.TAKEN)) {
             first(served.range(), Moment.SERVED, sinceNanos());

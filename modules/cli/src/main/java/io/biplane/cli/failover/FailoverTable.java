@@ -63,7 +63,8 @@ final class FailoverTable {
             return Optional.of(QUIESCED);
         }
         return Published.of(moment, takeover.kind())
-                .filter(published -> published.holdsWithSecondElection(nanos))
+                .filter(published ->
+                        published.holdsWithSecondElection(nanos, takeover.elections(nanos)))
                 .map(late -> SECOND_ELECTION);
     }
 

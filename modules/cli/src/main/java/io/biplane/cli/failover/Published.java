@@ -90,9 +90,13 @@ record Published(double fromSeconds, double toSeconds) {
     /**
      * Whether one more election explains it: the sums have one. Its timeout is 2 s to 4 s, as
      * published.
+     *
+     * @param elections how many the range had in that time
      */
-    boolean holdsWithSecondElection(long nanos) {
-        return nanos >= fromSeconds * 1e9 && nanos <= (toSeconds + ELECTION_SECONDS_MAX) * 1e9;
+    boolean holdsWithSecondElection(long nanos, long elections) {
+        return elections > 1
+                && nanos >= fromSeconds * 1e9
+                && nanos <= (toSeconds + ELECTION_SECONDS_MAX) * 1e9;
     }
 
     boolean holds(long nanos) {

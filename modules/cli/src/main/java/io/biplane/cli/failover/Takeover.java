@@ -2,6 +2,7 @@ package io.biplane.cli.failover;
 
 import io.biplane.kv.api.LeaseKind;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,10 +12,23 @@ import java.util.Map;
  * @param range such as {@code r7}
  * @param isAsked whether requests come to it for certain: it is a virtual cluster's
  * @param nanos since the failure, of each moment that it had
+ * @param campaignsNanos since the failure, when other nodes began an election
  */
-record Takeover(LeaseKind kind, long seed, String range, boolean isAsked, Map<Moment, Long> nanos) {
+record Takeover(
+        LeaseKind kind,
+        long seed,
+        String range,
+        boolean isAsked,
+        Map<Moment, Long> nanos,
+        List<Long> campaignsNanos) {
     Takeover {
         nanos = Map.copyOf(nanos);
+        campaignsNanos = List.copyOf(campaignsNanos);
+    }
+
+    /** How many elections were begun from the failure until so long after it. */
+    long elections(long untilNanos) {
+        return campaignsNanos.stream().filter(begun -> begun <= untilNanos).count();
     }
 
     /**

@@ -17,6 +17,12 @@ public sealed interface LeaseMeasurement extends Measurement {
     /** The store that tells it supports a peer no longer, nor so that peer's leader leases. */
     record SupportWithdrawn(NodeId peer) implements LeaseMeasurement {}
 
+    /**
+     * The node that tells it begins an election, by asking for pre-votes. One that gets none leaves
+     * no other mark: term and role may stay as they are.
+     */
+    record Campaigned(RangeId range) implements LeaseMeasurement {}
+
     /** The node that tells it has evaluated a request under the range's lease. */
     record Served(RangeId range) implements LeaseMeasurement {}
 }

@@ -5,8 +5,10 @@ import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.evaluate.ReplayRecords;
+import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.Ready;
 import io.biplane.raft.port.Role;
 
@@ -103,6 +105,9 @@ final class Reporter {
         List<Outgoing> outgoing = group.takeOutgoing();
         if (!outgoing.isEmpty()) {
             context.node().ports().sender().send(context.range(), outgoing);
+            if (asksForPreVotes(outgoing)) {
+                context.services().measured(new LeaseMeasurement.Campaigned(context.range()));
+            }
         }
         if (deadlineNanos < toldDeadlineNanos) {
             toldDeadlineNanos = deadlineNanos;
@@ -113,6 +118,16 @@ final class Reporter {
             told = Optional.of(status);
             tell(new ReplicaNotice.StatusChanged(status));
         }
+    }
+
+    private static boolean asksForPreVotes(List<Outgoing> outgoing) {
+        for (int i = 0; i < outgoing.size(); i++) {
+            if (outgoing.get(i) instanceof Outgoing.Raft raft
+                    && raft.message() instanceof RaftMessage.PreVoteRequest) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean hasChanged() {

@@ -1,0 +1,46 @@
+package io.biplane.cli.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.cli.failover.Takeover.Moment;
+import io.biplane.kv.api.LeaseKind;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** A late lease is put down to a second election only where there was one. */
+class SecondElectionTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Of a leader lease that is taken after 8 s, where 6.7 s are published. */
+    private static PhaseRows late(long... campaignsSeconds) {
+        Takeover takeover = new Takeover(
+                LeaseKind.LEADER,
+                1,
+                "r7",
+                false,
+                Map.of(Moment.ELECTED, 8 * SECOND, Moment.TAKEN, 8 * SECOND),
+                Arrays.stream(campaignsSeconds).mapToObj(at -> at * SECOND).toList());
+        FailoverTable table = new FailoverTable();
+        table.add(Failure.KILL, LeaseKind.LEADER, List.of(takeover));
+        return table.rows();
+    }
+
+    @Test
+    void when_twoCameBeforeIt_then_itIsExplained() {
+        PhaseRows rows = late(3, 7);
+        assertThat(rows.isExplained()).isTrue();
+        assertThat(rows.text()).contains(FailoverTable.SECOND_ELECTION);
+    }
+
+    @Test
+    void when_oneCameBeforeIt_then_nothingExplainsIt() {
+        for (PhaseRows rows : List.of(late(7), late(7, 9))) {
+            assertThat(rows.isExplained()).isFalse();
+            assertThat(rows.text()).doesNotContain(FailoverTable.SECOND_ELECTION);
+        }
+    }
+}
