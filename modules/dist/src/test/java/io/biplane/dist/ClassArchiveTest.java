@@ -2,14 +2,22 @@ package io.biplane.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The archive of classes that an unpacked archive's first start makes. */
@@ -27,15 +35,14 @@ class ClassArchiveTest {
      *     {@code off}
      */
     private String start(Unpacked archive, String making) throws Exception {
-        Map<String, String> environment = Map.of(
-                "HOME",
-                folder.toString(),
-                "BIPLANE_CLASS_ARCHIVE",
-                making,
-                "JAVA_HOME",
-                System.getProperty("java.home"),
-                "BIPLANE_JAVA_OPTS",
-                "-Xlog:class+load");
+        return start(archive, Map.of("BIPLANE_CLASS_ARCHIVE", making));
+    }
+
+    private String start(Unpacked archive, Map<String, String> variables) throws Exception {
+        Map<String, String> environment = new TreeMap<>(variables);
+        environment.put("HOME", folder.toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("BIPLANE_JAVA_OPTS", "-Xlog:class+load");
         Unpacked.Ended ended = archive.biplane(folder, environment, "--version");
         assertThat(ended.code()).as(ended.text()).isZero();
         return ended.text();
@@ -63,5 +70,44 @@ class ClassArchiveTest {
         assertThat(start(moved, "off")).contains(READ);
         assertThat(start(moved, "wait")).contains(SHARED);
         assertThat(made()).as("the old one is gone").hasSize(1);
+    }
+
+    /**
+     * The maker is held up in {@code nice} until the test lets it go. So the first start ends
+     * without it, and the second finds it at work and begins no other.
+     */
+    @Test
+    @Tag("nightly")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void when_nothingIsSaid_then_theArchiveIsMadeBehindTheCommandForALaterStart() throws Exception {
+        Unpacked archive = Unpacked.into(
+                Files.createDirectory(folder.resolve("unpacked")),
+                Path.of(System.getProperty("biplane.archive")));
+        Training.shorten(archive.root());
+        Path gate = folder.resolve("gate");
+        Map<String, String> path = Map.of("PATH", System.getenv("PATH"));
+        assertThat(Unpacked.run(folder, path, "mkfifo", gate.toString()).code()).isZero();
+        Path nice = Files.createDirectory(folder.resolve("bin")).resolve("nice");
+        Files.writeString(nice, "#!/bin/sh\nread -r go <\"" + gate + "\"\nexec \"$@\"\n");
+        assertThat(nice.toFile().setExecutable(true)).isTrue();
+        Map<String, String> held = Map.of("PATH", nice.getParent() + ":" + path.get("PATH"));
+
+        Path making = folder.resolve(".cache/biplane/making");
+        // Open both ways, a pipe waits for nobody; closed, it lets a maker go whatever has failed.
+        try (RandomAccessFile go = new RandomAccessFile(gate.toFile(), "rw");
+                WatchService watch = folder.getFileSystem().newWatchService()) {
+            assertThat(start(archive, held)).contains(READ);
+            assertThat(start(archive, held)).contains(READ);
+            assertThat(making).isDirectory();
+            making.getParent().register(watch, StandardWatchEventKinds.ENTRY_DELETE);
+            go.write('\n');
+            while (Files.exists(making)) {
+                WatchKey key = watch.take();
+                key.pollEvents();
+                key.reset();
+            }
+        }
+        assertThat(start(archive, held)).contains(SHARED);
+        assertThat(made()).hasSize(1);
     }
 }
