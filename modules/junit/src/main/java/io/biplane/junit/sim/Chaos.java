@@ -43,7 +43,7 @@ public interface Chaos {
         return inject("disk_stall: " + node);
     }
 
-    /** Drains a node and ends its process, as an operator does before maintenance. */
+    /** Drains a node, as an operator does before maintenance; its process runs on. */
     default Fault drain(String node) {
         return inject("drain: " + node);
     }

@@ -20,6 +20,13 @@ public interface Cluster {
     /** Whether a node that is up may serve a range now: {@code main.kv}, {@code main.kv/2}. */
     boolean hasLeaseholder(String range);
 
+    /**
+     * How often something has happened since the load began, in any cluster:
+     * {@code breaker.tripped}, {@code lease.transferred}. The kinds are those of
+     * docs/state-changes.md and of a report's {@code events.jsonl}; of any other there are none.
+     */
+    long count(String kind);
+
     /** A virtual cluster by name; {@code system} is the system virtual cluster. */
     VirtualCluster virtualCluster(String name);
 

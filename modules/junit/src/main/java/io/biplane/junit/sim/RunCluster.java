@@ -41,6 +41,11 @@ final class RunCluster implements Cluster {
     }
 
     @Override
+    public long count(String kind) {
+        return RunningTest.here().run().count(kind);
+    }
+
+    @Override
     public VirtualCluster virtualCluster(String name) {
         RunningTest test = RunningTest.here();
         boolean isKnown = name.equals("system")

@@ -253,6 +253,9 @@ public final class SimDisk {
         durableCount = changeCount;
         lastSyncAtNanos = 0;
         note("disk.power_loss", undone + " changes undone, " + kept + " torn in");
+        if (kept > 0 && undone > 0) {
+            note("disk.partly_written", kept + " of " + (kept + undone) + " changes");
+        }
     }
 
     /** Forgets all volumes, as an empty disk in place of this one would. */

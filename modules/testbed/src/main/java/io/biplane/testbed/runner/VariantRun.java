@@ -357,6 +357,11 @@ final class VariantRun implements AutoCloseable {
         }
 
         @Override
+        public long count(String kind) {
+            return recorder.countSinceZero(kind);
+        }
+
+        @Override
         public boolean isServed(RangeRef range) {
             return targets.range(range)
                     .filter(placed -> placed.cluster().nodes().stream()

@@ -39,6 +39,9 @@ public interface DrivenRun {
     /** Whether a node that is up may serve a range under its lease now. */
     boolean isServed(RangeRef range);
 
+    /** How often a kind of state change was seen since the run's zero. */
+    long count(String kind);
+
     /** The clusters; to change them otherwise than by {@link #begin} is in no report. */
     SimClusters clusters();
 
