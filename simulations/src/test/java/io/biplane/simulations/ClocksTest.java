@@ -7,17 +7,29 @@ import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /** Clocks within what is allowed, and beyond. */
 class ClocksTest {
     @BiplaneTest(seeds = 2)
     void clocks_may_differ_by_less_than_their_limit(
-            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+            Cluster cluster, Chaos chaos, Load load, SimClock clock, Sql sql) {
+        Duration before = aheadOfTheRun(sql, clock);
         chaos.inject("clock_jump: { node: n1, by: 150ms }");
         chaos.inject("clock_jump: { node: n2, by: -100ms }");
         clock.run("8s");
+        assertThat(aheadOfTheRun(sql, clock).minus(before)).isGreaterThan(Duration.ofMillis(100));
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
         assertThat(load.errors()).isZero();
+    }
+
+    /** By the first node's clock, which counts microseconds. */
+    private static Duration aheadOfTheRun(Sql sql, SimClock clock) {
+        long micros = (Long) sql.query("SELECT now()").get(0).get(0);
+        return Duration.of(micros, ChronoUnit.MICROS).minus(clock.now());
     }
 
     @BiplaneTest(seeds = 2)

@@ -6,6 +6,7 @@ import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -57,7 +58,10 @@ class DiskFailuresTest {
         outage.heal();
         clock.await(outage::isOver).within("10s");
         clock.run("500ms");
-        assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
+        assertThat(cluster.nodes()).allMatch(node -> node.isReady());
+        Expect.sometimes(
+                cluster.count("fault.disk.partly_written") > 0,
+                "some of what was not synced was left, and not all");
     }
 
     @BiplaneTest(seeds = 1)

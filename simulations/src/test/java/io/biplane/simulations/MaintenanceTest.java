@@ -19,10 +19,12 @@ class MaintenanceTest {
 
     @BiplaneTest(seeds = 2)
     void a_drain_loses_no_operation(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
-        Fault drain = chaos.drain("leaseholder(main.kv)");
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        Fault drain = chaos.drain(holder);
         clock.await(drain::isOver).within("60s");
         clock.run("2s");
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+        assertThat(cluster.node("leaseholder(main.kv)").name()).isNotEqualTo(holder);
         assertThat(load.errors()).isZero();
     }
 
@@ -31,11 +33,13 @@ class MaintenanceTest {
         for (String node : NODES) {
             Fault drain = chaos.drain(node);
             clock.await(drain::isOver).within("60s");
+            assertThat(cluster.node(node).isDrained()).isTrue();
             chaos.inject("restart: " + node);
             clock.await(() -> cluster.nodes().stream().allMatch(one -> one.isLive()))
                     .within("60s");
             clock.run("2s");
         }
+        assertThat(cluster.count("node.booted")).isEqualTo(NODES.size());
         assertThat(load.errors()).isZero();
     }
 

@@ -35,9 +35,11 @@ class NetworkFailuresTest {
 
     @BiplaneTest(seeds = 2)
     void a_node_that_only_speaks_is_replaced(Cluster cluster, Chaos chaos, SimClock clock) {
-        chaos.inject("one_way: { from: others, to: leaseholder(main.kv) }");
-        clock.run("20s");
-        assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+        String deaf = cluster.node("leaseholder(main.kv)").name();
+        chaos.inject("one_way: { from: others, to: " + deaf + " }");
+        clock.await(() -> cluster.hasLeaseholder("main.kv")
+                        && !cluster.node("leaseholder(main.kv)").name().equals(deaf))
+                .within("20s");
     }
 
     @BiplaneTest(seeds = 2)
@@ -45,6 +47,7 @@ class NetworkFailuresTest {
     void five_nodes_in_a_ring_serve(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Fault ring = chaos.inject("partition_ring: all_nodes");
         clock.run("10s");
+        Expect.sometimes(cluster.count("kv.proxy") > 0, "a request went by way of a third node");
         ring.heal();
         Duration healed = clock.now();
         clock.await(() -> cluster.hasLeaseholder("main.kv")).within("15s");

@@ -28,11 +28,12 @@ class NodeFailuresTest {
     }
 
     @BiplaneTest(seeds = 2)
-    void a_follower_is_not_missed(Chaos chaos, Load load, SimClock clock) {
+    void a_follower_is_not_missed(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         clock.run("2s");
         Duration before = clock.now();
         chaos.kill("follower(main.kv)");
         clock.run("5s");
+        assertThat(cluster.nodes()).filteredOn(node -> node.isRunning()).hasSize(2);
         assertThat(load.since(before).unavailable()).isLessThan(Duration.ofSeconds(2));
     }
 
@@ -53,9 +54,11 @@ class NodeFailuresTest {
     @BiplaneTest(seeds = 2)
     void a_leaseholder_that_stood_still_serves_nothing_old(
             Cluster cluster, Chaos chaos, SimClock clock) {
-        Fault pause = chaos.pause("leaseholder(main.kv)");
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        Fault pause = chaos.pause(holder);
         clock.run("12s");
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+        assertThat(cluster.node("leaseholder(main.kv)").name()).isNotEqualTo(holder);
         pause.heal();
         clock.run("3s");
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
@@ -66,16 +69,27 @@ class NodeFailuresTest {
         chaos.inject("disk_full: n2");
         clock.run("10s");
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+        assertThat(cluster.node("n2").isRunning()).isFalse();
         assertThat(cluster.node("n1").isLive()).isTrue();
         assertThat(cluster.node("n3").isLive()).isTrue();
     }
 
+    /** A second slow disk is felt, since each majority has one of the two then. */
     @BiplaneTest(seeds = 2)
-    void slow_syncs_of_a_follower_slow_nobody(Chaos chaos, Load load, SimClock clock) {
+    void slow_syncs_of_a_follower_slow_nobody(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Duration before = clock.now();
-        chaos.inject("slow_disk: { node: follower(main.kv), sync: 100ms }");
-        clock.run("5s");
+        String slow = cluster.node("follower(main.kv)").name();
+        chaos.inject("slow_disk: { node: " + slow + ", sync: 100ms }");
+        clock.run("4s");
         assertThat(load.since(before).p99()).isLessThan(Duration.ofMillis(100));
+        String leader = cluster.node("leader(main.kv)").name();
+        cluster.nodes().stream()
+                .map(node -> node.name())
+                .filter(name -> !name.equals(slow) && !name.equals(leader))
+                .forEach(name -> chaos.inject("slow_disk: { node: " + name + ", sync: 100ms }"));
+        clock.run("1s");
+        assertThat(load.since(before).slowest()).isGreaterThan(Duration.ofMillis(100));
     }
 
     @BiplaneTest(seeds = 2)
@@ -84,6 +98,7 @@ class NodeFailuresTest {
         for (int i = 0; i < 4; i++) {
             Fault death = chaos.kill("n3");
             clock.run("1s");
+            assertThat(cluster.node("n3").isRunning()).isFalse();
             death.heal();
             clock.run("3s");
         }
@@ -93,8 +108,13 @@ class NodeFailuresTest {
 
     @BiplaneTest(seeds = 2)
     void a_slow_processor_slows_its_own_clients(Chaos chaos, Load load, SimClock clock) {
+        Duration connected = clock.now();
+        clock.run("1s");
+        Duration calm = load.since(connected).p99();
+        Duration slowed = clock.now();
         chaos.inject("slow_cpu: { node: leaseholder(main.kv), factor: 50 }");
-        clock.run("5s");
+        clock.run("4s");
+        assertThat(load.since(slowed).p99()).isGreaterThan(calm.multipliedBy(2));
         assertThat(load.errors()).isZero();
     }
 

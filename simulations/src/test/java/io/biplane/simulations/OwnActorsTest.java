@@ -51,8 +51,9 @@ class OwnActorsTest {
     void each_sale_is_booked_once(Simulation simulation, SimClock clock) {
         ActorRef<Sale> till = simulation.addHost("till", HostSpec.defaults()).boot(host -> till());
         simulation.addHost("shop", HostSpec.defaults()).boot(host -> shop(till, 10));
-        simulation.after(600_000_000L, () -> simulation.network().isolate("till"));
+        simulation.after(400_000_000L, () -> simulation.network().isolate("till"));
         clock.run("3s");
+        assertThat(booked).isEmpty();
         simulation.network().heal();
         clock.await(() -> booked.size() == 10).within("30s");
         assertThat(booked).doesNotHaveDuplicates();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.random.SimRandom;
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -43,13 +44,14 @@ class RandomSqlTest {
 
     @BiplaneTest(seeds = 2)
     void a_table_is_a_map_whatever_node_dies(
-            Sql sql, SimRandom random, Chaos chaos, SimClock clock) {
+            Cluster cluster, Sql sql, SimRandom random, Chaos chaos, SimClock clock) {
         for (int round = 0; round < 3; round++) {
             for (int i = 0; i < KEYS; i++) {
                 change(sql, random);
             }
             Fault death = chaos.kill("any_node");
             clock.run("8s");
+            assertThat(cluster.nodes()).anyMatch(node -> !node.isRunning());
             assertThat(sql.query("SELECT id, count FROM stock ORDER BY id")).isEqualTo(rows());
             death.heal();
             clock.run("5s");

@@ -6,8 +6,11 @@ import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Scenario;
 import io.biplane.junit.Swarm;
 import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+
+import java.time.Duration;
 
 /** Tests of scenario files: what is expected stands there, or here, or in both. */
 class ScenarioFilesTest {
@@ -26,5 +29,9 @@ class ScenarioFilesTest {
     void clients_are_served_after_any_fault(Load load, SimClock clock) {
         clock.run("20s");
         assertThat(load.acknowledged()).isPositive();
+        Expect.sometimes(
+                load.unavailable().toMillis() > 500
+                        && load.since(Duration.ofSeconds(12)).acknowledged() > 0,
+                "clients felt a fault, and were served in the calm after it");
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import java.time.Duration;
 import java.util.List;
 
 /** The control plane owns virtual clusters, and they know nothing of each other. */
@@ -25,11 +26,13 @@ class VirtualClustersTest {
     void a_server_that_fails_comes_back_and_harms_nobody_else(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         chaos.inject("crash_sql_server: { node: all_nodes }");
+        Duration crashed = clock.now();
         assertThat(cluster.virtualCluster("system").sql().query("SELECT 1"))
                 .isEqualTo(List.of(List.of(1L)));
         clock.run("5s");
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
-        assertThat(load.acknowledged()).isPositive();
+        assertThat(cluster.count("tenant.crashed")).isEqualTo(3);
+        assertThat(load.since(crashed).acknowledged()).isPositive();
     }
 
     @BiplaneTest(seeds = 2)
