@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Coverage;
 
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,14 @@ class StateChangesTest {
             }
         }
         assertThat(missing).as("words for a change that no record is").isEmpty();
+    }
+
+    @Test
+    void the_language_knows_the_kinds_that_there_are() {
+        TreeSet<String> kinds = new TreeSet<>(recordsByKind().keySet());
+        kinds.remove("fault.*");
+
+        assertThat(ChangeKinds.ALL).containsExactlyElementsOf(kinds);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.cluster.SimCluster;
@@ -230,6 +231,14 @@ class BadTestsTest {
         void test(SimClock clock) {}
     }
 
+    static class MisspeltKind {
+        @BiplaneTest(seeds = 1)
+        void test(Cluster cluster, SimClock clock) {
+            clock.run("100ms");
+            assertThat(cluster.count("breaker.triped")).isZero();
+        }
+    }
+
     static class NothingToCompare {
         @BiplaneTest
         @Compare(key = "clusters.*.version", values = "24.1")
@@ -285,6 +294,7 @@ class BadTestsTest {
                 Arguments.of(Unknown.class, "is given no io.biplane.testbed.cluster.SimCluster"),
                 Arguments.of(Timeless.class, "lets no time pass"),
                 Arguments.of(BadStep.class, "n9"),
+                Arguments.of(MisspeltKind.class, "did you mean 'breaker.tripped'"),
                 Arguments.of(Sleeps.class, "BadTestsTest.java:"),
                 Arguments.of(Sleeps.class, "Thread.sleep"),
                 Arguments.of(SleepsBefore.class, "Thread.sleep"),

@@ -23,7 +23,10 @@ public interface Cluster {
     /**
      * How often something has happened since the load began, in any cluster:
      * {@code breaker.tripped}, {@code lease.transferred}. The kinds are those of
-     * docs/state-changes.md and of a report's {@code events.jsonl}; of any other there are none.
+     * docs/state-changes.md and of a report's {@code events.jsonl}.
+     *
+     * @throws IllegalArgumentException when there is no such kind; whatever begins with
+     *     {@code fault.} is taken for one
      */
     long count(String kind);
 

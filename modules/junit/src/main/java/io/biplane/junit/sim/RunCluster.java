@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import io.biplane.scenario.expect.ChangeKinds;
+import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
@@ -42,6 +44,11 @@ final class RunCluster implements Cluster {
 
     @Override
     public long count(String kind) {
+        if (!ChangeKinds.ALL.contains(kind) && !kind.startsWith("fault.")) {
+            throw new IllegalArgumentException(
+                    "unknown kind of event '" + kind + "'" + Suggestion.hint(kind, ChangeKinds.ALL)
+                            + "; docs/state-changes.md lists them");
+        }
         return RunningTest.here().run().count(kind);
     }
 

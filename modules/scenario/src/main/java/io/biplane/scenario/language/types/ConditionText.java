@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.types;
 
+import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -39,6 +40,16 @@ public final class ConditionText {
 
     private ConditionText() {}
 
+    /** A kind of state change; one that is misspelt would never happen, and count as 0. */
+    static String kind(String text) throws BadValue {
+        if (!ChangeKinds.ALL.contains(text)) {
+            throw BadValue.meaning(
+                    "unknown kind of event '" + text + "'" + Suggestion.hint(text, ChangeKinds.ALL)
+                            + "; docs/state-changes.md lists them");
+        }
+        return text;
+    }
+
     private static Condition condition(String text, SourcePosition position) throws BadValue {
         Matcher call = CALL.matcher(text);
         if (!call.matches()) {
@@ -57,7 +68,7 @@ public final class ConditionText {
                             "'" + argument + "' is no kind of event",
                             "two words, as in lease.acquired");
                 }
-                return new Condition.Event(argument, position);
+                return new Condition.Event(kind(argument), position);
             default:
                 if (!STATES.containsKey(call.group(1))) {
                     throw unknown(call.group(1), text);

@@ -132,7 +132,7 @@ public final class Measures {
         }
         if (label.matches(EVENT)) {
             String kind = label.substring("event(".length(), label.length() - 1);
-            return new Coverage(label, kind, variant, position);
+            return new Coverage(label, ConditionText.kind(kind), variant, position);
         }
         throw BadValue.shape(
                 "unknown coverage '" + text + "'" + Suggestion.hint(text, COVERAGE.keySet()),
@@ -147,7 +147,8 @@ public final class Measures {
             return new Metric.OfEvents(text, COVERAGE.get(text).stateChange());
         }
         if (text.matches(COUNT)) {
-            return new Metric.OfEvents(text, text.substring("count(".length(), text.length() - 1));
+            String kind = text.substring("count(".length(), text.length() - 1);
+            return new Metric.OfEvents(text, ConditionText.kind(kind));
         }
         if (text.matches(METRIC_PATTERN)) {
             String[] parts = text.split("\\.");

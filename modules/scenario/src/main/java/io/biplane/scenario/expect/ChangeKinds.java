@@ -1,0 +1,26 @@
+package io.biplane.scenario.expect;
+
+import java.util.List;
+
+/**
+ * The kinds of state change that a run can tell of, but for those of faults. A kind that is none
+ * never happens, so whoever waits for one or counts it is told. A test holds the list to the
+ * records; docs/state-changes.md has their fields.
+ */
+public final class ChangeKinds {
+    /** In ascending order. */
+    public static final List<String> ALL = List.of("""
+            breaker.tripped client.reconnected clock.ended_process clock.refused
+            clock.unreliable clock.waiting cluster.refused connection.refused disk.ended_process
+            drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun
+            kv.cache_miss kv.proxy kv.redirect lb.backend lease.acquired lease.expired
+            lease.transferred liveness.epoch_bumped liveness.heartbeat_failed node.booted
+            node.disk_refused node.joined node.moved node.state plan.cold raft.leader
+            raft.stepdown range.replicas range.snapshot range.snapshot_delivered
+            range.snapshot_failed range.transfer_refused session.closed session.moved
+            session.opened setting.changed statistics.flushed tenant.crashed tenant.started
+            tenant.stopped version.finalized version.refused wall.refused
+            """.strip().split("\\s+"));
+
+    private ChangeKinds() {}
+}
