@@ -29,6 +29,7 @@ class ScenarioFilesTest {
     void clients_are_served_after_any_fault(Load load, SimClock clock) {
         clock.run("20s");
         assertThat(load.acknowledged()).isPositive();
+        // Not always: who waits for a machine that has lost its power waits until he gives up.
         Expect.sometimes(
                 load.unavailable().toMillis() > 500
                         && load.since(Duration.ofSeconds(12)).acknowledged() > 0,

@@ -85,9 +85,29 @@ public final class Reasons {
             chain.addAll(leases.end(gap.get()));
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
-            chain.addAll(ofStep(most));
+            chain.addAll(ofStep(sinceGatewayEnded(path, most)));
         }
         return chain;
+    }
+
+    /** A client may wait for the answer of a process that ended long before a stretch began. */
+    private Step sinceGatewayEnded(OperationPath path, Step most) {
+        if (most.part() != Part.ASK || !most.host().equals(path.client())) {
+            return most;
+        }
+        long from = troubles.facts().conditions(most.about(), 0, most.fromNanos()).stream()
+                .filter(trouble -> trouble.kind() == Kind.PROCESS_DOWN)
+                .mapToLong(Trouble::fromNanos)
+                .max()
+                .orElse(most.fromNanos());
+        return new Step(
+                Part.ASK,
+                most.host(),
+                most.about(),
+                from,
+                most.untilNanos(),
+                most.isOwn(),
+                most.holders());
     }
 
     private static OperationPath cut(OperationPath path, long from, long until) {
@@ -369,8 +389,10 @@ public final class Reasons {
         if (host.isEmpty()) {
             return one(step, usual, "clients had no session");
         }
+        // Of all that may be wrong with a machine that does not answer, its end says most.
+        Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
         Optional<Trouble> wrong =
-                troubles.condition(host, step.fromNanos(), step.untilNanos(), usual);
+                troubles.condition(host, step.fromNanos(), step.untilNanos(), preferred);
         if (wrong.isPresent()) {
             Trouble found = wrong.get();
             List<Cause> chain = new ArrayList<>();

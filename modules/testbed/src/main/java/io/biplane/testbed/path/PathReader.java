@@ -26,6 +26,8 @@ final class PathReader {
     private static final long QUEUED_NANOS_MIN = 10_000L;
 
     private final UnaryOperator<String> rangeNames;
+    /** Where the path begins. */
+    private final String origin;
     /** Before it the client was busy with something else. */
     private final long sentAtNanos;
 
@@ -39,13 +41,15 @@ final class PathReader {
 
     private PathReader(
             Step first, String range, long sentAtNanos, UnaryOperator<String> rangeNames) {
+        this.origin = first.host();
         this.current = first;
         this.range = range;
         this.sentAtNanos = sentAtNanos;
         this.rangeNames = rangeNames;
     }
 
-    static OperationPath read(PathRecorder.Followed followed, UnaryOperator<String> rangeNames) {
+    static OperationPath read(
+            PathRecorder.Followed followed, ProcessEnds ends, UnaryOperator<String> rangeNames) {
         long due = followed.operation().dueAtNanos();
         Step queued = new Step(Part.QUEUE, followed.client(), "", due, due, true, List.of());
         PathReader reader = new PathReader(queued, "", followed.sentAtNanos(), rangeNames);
@@ -54,14 +58,22 @@ final class PathReader {
                 followed.client(),
                 followed.operation(),
                 followed.entry().error(),
-                reader.steps(followed.marks(), followed.operation().doneAtNanos()));
+                reader.steps(followed.marks(), followed.operation().doneAtNanos(), ends));
     }
 
-    private List<Step> steps(List<StageReached> marks, long end) {
+    private List<Step> steps(List<StageReached> marks, long end, ProcessEnds ends) {
         StageReached before = StageReached.NONE;
+        StageReached own = StageReached.NONE;
         for (StageReached mark : marks) {
             if (mark.atNanos() > end) {
                 continue;
+            }
+            boolean isOrphan = outlivesGateway(own, mark.atNanos(), ends);
+            if (isOrphan && !(mark.stage() instanceof ClientStage)) {
+                continue;
+            }
+            if (mark.stage() instanceof ClientStage || gateway(mark).isPresent()) {
+                own = mark;
             }
             if (mark.stage() == ReplicaStage.LATCH_FREED) {
                 current = with(holders((List<?>) mark.about(), mark.atNanos()));
@@ -80,11 +92,39 @@ final class PathReader {
             begin(part.get(), mark.host(), about(mark, part.get()), mark.atNanos());
             before = mark;
         }
+        outlivesGateway(own, end, ends);
         close(end);
         if (steps.isEmpty()) {
             steps.add(current);
         }
         return steps;
+    }
+
+    /**
+     * Whether the node that a statement was sent to has ended by then. From that end on its client
+     * waits for that node, whatever the statement was waiting for, and whatever others still do for
+     * it; a machine without power tells nobody.
+     *
+     * @param own the last mark of the client or its session
+     */
+    private boolean outlivesGateway(StageReached own, long at, ProcessEnds ends) {
+        Optional<String> gateway = gateway(own);
+        Optional<Long> endedAt = gateway.flatMap(node -> ends.first(node, own.atNanos(), at));
+        // A result that has left arrives.
+        if (endedAt.isPresent() && current.part() != Part.RESULT) {
+            begin(Part.ASK, origin, gateway.get(), endedAt.get());
+        }
+        return endedAt.isPresent();
+    }
+
+    /** The node that has a statement, if the mark says so. */
+    private static Optional<String> gateway(StageReached mark) {
+        if (mark.stage() == ClientStage.SEND) {
+            return Optional.of(mark.about().toString());
+        }
+        return mark.stage() == SqlStage.EXECUTE || mark.stage() == SqlStage.PLANNED
+                ? Optional.of(mark.host())
+                : Optional.empty();
     }
 
     private Optional<Part> part(StageReached mark) {
@@ -171,7 +211,7 @@ final class PathReader {
             Step first = new Step(
                     Part.EVALUATE, marks.get(0).host(), range, from, from, true, List.of());
             PathReader reader = new PathReader(first, range, Long.MIN_VALUE, rangeNames);
-            holders.add(new Holder(client, reader.steps(marks, until)));
+            holders.add(new Holder(client, reader.steps(marks, until, new ProcessEnds())));
         }
         return holders;
     }

@@ -4,6 +4,7 @@ import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.Causes;
 import io.biplane.kernel.trace.RequestTracer;
 import io.biplane.kernel.trace.Stage;
+import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.cluster.SimClusters;
@@ -45,6 +46,7 @@ public final class PathRecorder implements RequestTracer {
     private static final long SYNC_NANOS_MIN = 10_000_000L;
 
     private final Requests requests = new Requests();
+    private final ProcessEnds ends = new ProcessEnds();
     /** Those that ended ok: by load, then by when they were due. */
     private final Map<String, TreeMap<Long, Followed>> answered = new TreeMap<>();
     /** The others. */
@@ -135,6 +137,13 @@ public final class PathRecorder implements RequestTracer {
         losses.lost(atNanos - zeroNanos, from, to, verdict);
     }
 
+    /** Takes what happens to machines: with a process, what it does for its clients is over. */
+    public void onEvent(TraceEvent event) {
+        if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
+            ends.add(fault.host(), fault.atNanos() - zeroNanos);
+        }
+    }
+
     /**
      * An operation is about to be sent for the first time: what was over before it was due does not
      * concern it.
@@ -188,7 +197,7 @@ public final class PathRecorder implements RequestTracer {
                         requests.transactions(followed.client()),
                         ranges(followed.marks())),
                 IntStream.concat(steps, IntStream.of((int) causes.now())).toArray(),
-                rangeNames -> PathReader.read(followed, rangeNames));
+                rangeNames -> PathReader.read(followed, ends, rangeNames));
     }
 
     private static List<String> ranges(List<StageReached> marks) {
@@ -214,13 +223,15 @@ public final class PathRecorder implements RequestTracer {
                                         each -> each.operation().responseNanos()))))
                         .values()
                         .forEach(slowest -> slowest.ifPresent(found::add)));
-        return found.stream().map(each -> PathReader.read(each, rangeNames)).toList();
+        return found.stream()
+                .map(each -> PathReader.read(each, ends, rangeNames))
+                .toList();
     }
 
     /** The slowest operations, load by load, in order of when they were due; call at the end. */
     public List<OperationPath> slowest(UnaryOperator<String> rangeNames) {
         return kept().stream()
-                .map(followed -> PathReader.read(followed, rangeNames))
+                .map(followed -> PathReader.read(followed, ends, rangeNames))
                 .toList();
     }
 

@@ -245,6 +245,7 @@ final class VariantRun implements AutoCloseable {
     private void follow(long zero, TargetResolver targets) {
         if (request.following().isOn()) {
             paths.startAt(zero, simulation().causes());
+            simulation().trace().onStateChange(paths::onEvent);
             simulation().trace().follow(paths);
         }
         request.following().causes().ifPresent(causes -> causes.begins(zero, targets::nameOf));
