@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Another virtual machine beside the test's: the same Java and class path, and those of its flags
- * that Chronicle Map needs or that save time. For what one process cannot show: that it can be killed, and that
- * nothing hangs on what a process has in its memory.
+ * that Chronicle Map needs or that save time. For what one process cannot show: that it can be
+ * killed, and that nothing hangs on what a process has in its memory.
  */
 public final class ChildJvm {
     private ChildJvm() {}

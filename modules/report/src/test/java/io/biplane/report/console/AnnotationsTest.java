@@ -130,13 +130,7 @@ class AnnotationsTest {
                 1,
                 OptionalLong.empty());
         SeedRun.Variant variant = new SeedRun.Variant(
-                "",
-                SeedRun.Ending.FAILED,
-                "",
-                0,
-                List.of(),
-                List.of(checks),
-                List.of(bound));
+                "", SeedRun.Ending.FAILED, "", 0, List.of(), List.of(checks), List.of(bound));
         return new SeedRun(seed, SeedRun.Ending.FAILED, List.of(variant), "", List.of());
     }
 

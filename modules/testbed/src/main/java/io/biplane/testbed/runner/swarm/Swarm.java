@@ -190,8 +190,8 @@ public record Swarm(
     }
 
     /**
-     * What each file's {@code sometimes} came to over all its seeds. As in a single run, each variant
-     * that it is about has to see it itself.
+     * What each file's {@code sometimes} came to over all its seeds. As in a single run, each
+     * variant that it is about has to see it itself.
      */
     public List<Sometimes> sometimes() {
         List<Sometimes> all = new ArrayList<>();
