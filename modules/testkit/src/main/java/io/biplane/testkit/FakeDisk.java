@@ -30,7 +30,7 @@ public final class FakeDisk implements Disk, SimulatedVolumes {
     /** Opened by the first who asks after a start; a kill or power loss closes them. */
     private Optional<RecordFile> records = Optional.empty();
 
-    private record Change(long growthBytes, Undo undo) {}
+    private record Change(String volume, long growthBytes, Undo undo) {}
 
     private record PendingSync(int covered, SyncListener listener) {}
 
@@ -63,9 +63,9 @@ public final class FakeDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
-    public synchronized void written(long growthBytes, long writtenBytes, Undo undo) {
+    public synchronized void written(String volume, long growthBytes, long writtenBytes, Undo undo) {
         usedBytes += growthBytes;
-        unsynced.addLast(new Change(growthBytes, undo));
+        unsynced.addLast(new Change(volume, growthBytes, undo));
     }
 
     /** What the volumes hold, as they reported it. */
@@ -156,24 +156,30 @@ public final class FakeDisk implements Disk, SimulatedVolumes {
     }
 
     /**
-     * As {@link #powerOffSparing}, but of the next write a part drawn from {@code random} had
-     * reached the disk, too.
+     * As {@link #powerOff} with a torn tail: of each volume's uncovered writes a prefix drawn from
+     * {@code random} had reached the disk, and a part of the next.
      */
-    public synchronized void powerOffTearing(int spared, SimRandom random) {
+    public synchronized void powerOffTearing(SimRandom random) {
         kill();
-        while (unsynced.size() > spared) {
-            Change change = unsynced.removeLast();
+        Map<String, List<Change>> byVolume = new TreeMap<>();
+        for (Change change : unsynced) {
+            byVolume.computeIfAbsent(change.volume(), unused -> new ArrayList<>())
+                    .add(change);
+        }
+        unsynced.clear();
+        byVolume.values().forEach(changes -> tear(changes, random));
+    }
+
+    private void tear(List<Change> changes, SimRandom random) {
+        int spared = random.nextInt(changes.size() + 1);
+        for (int i = changes.size() - 1; i >= spared; i--) {
+            Change change = changes.get(i);
             usedBytes -= change.growthBytes();
-            if (unsynced.size() == spared) {
+            if (i == spared) {
                 change.undo().tear(random);
             } else {
                 change.undo().run();
             }
         }
-        unsynced.clear();
-    }
-
-    public synchronized int unsyncedWrites() {
-        return unsynced.size();
     }
 }

@@ -25,7 +25,7 @@ final class BoundlessDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
-    public void written(long growthBytes, long writtenBytes, Undo undo) {
+    public void written(String volume, long growthBytes, long writtenBytes, Undo undo) {
         // never taken back
     }
 

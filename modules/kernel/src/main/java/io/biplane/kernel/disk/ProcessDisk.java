@@ -42,8 +42,8 @@ public final class ProcessDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
-    public void written(long growthBytes, long writtenBytes, Undo undo) {
-        disk.written(growthBytes, writtenBytes, undo);
+    public void written(String volume, long growthBytes, long writtenBytes, Undo undo) {
+        disk.written(volume, growthBytes, writtenBytes, undo);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -91,7 +92,7 @@ public final class SimDisk {
         faults.onChange(this::faultsChanged);
     }
 
-    private record Change(long growthBytes, SimulatedVolumes.Undo undo) {}
+    private record Change(String volume, long growthBytes, SimulatedVolumes.Undo undo) {}
 
     /** The volume of that name, made when missing. */
     @SuppressWarnings("unchecked")
@@ -99,11 +100,11 @@ public final class SimDisk {
         return (V) volumes.computeIfAbsent(name, missing -> create.get());
     }
 
-    void written(long growthBytes, long writtenBytes, SimulatedVolumes.Undo undo) {
+    void written(String volume, long growthBytes, long writtenBytes, SimulatedVolumes.Undo undo) {
         queue.wrote(writtenBytes);
         usedBytes += growthBytes;
         changeCount++;
-        unsynced.addLast(new Change(growthBytes, undo));
+        unsynced.addLast(new Change(volume, growthBytes, undo));
     }
 
     boolean hasRoomFor(long bytes) {
@@ -230,32 +231,47 @@ public final class SimDisk {
     }
 
     /**
-     * Power is lost: unsynced changes are undone, newest first; with a torn tail a random prefix of
-     * them stays, and of the next one perhaps a part.
+     * Power is lost: unsynced changes are undone, newest first. With a torn tail a prefix of each
+     * volume's stays, drawn for each alone, and of its next one perhaps a part.
      */
     public void powerLost() {
         powerCycle++;
         held.clear();
         queue.clear(loop.nowNanos());
-        int kept = tearing && !unsynced.isEmpty() ? random.nextInt(unsynced.size() + 1) : 0;
+        Map<String, Integer> toUndo = drawLosses();
+        int kept = 0;
         int undone = 0;
-        while (unsynced.size() > kept) {
+        while (!unsynced.isEmpty()) {
             Change change = unsynced.pollLast();
+            int left = toUndo.merge(change.volume(), -1, Integer::sum);
+            if (left < 0) {
+                kept++;
+                continue;
+            }
             usedBytes -= change.growthBytes();
-            if (tearing && unsynced.size() == kept) {
+            if (tearing && left == 0) {
                 change.undo().tear(random);
             } else {
                 change.undo().run();
             }
             undone++;
         }
-        unsynced.clear();
         durableCount = changeCount;
         lastSyncAtNanos = 0;
         note("disk.power_loss", undone + " changes undone, " + kept + " torn in");
         if (kept > 0 && undone > 0) {
             note("disk.partly_written", kept + " of " + (kept + undone) + " changes");
         }
+    }
+
+    /** How many of its newest changes each volume loses with the power. */
+    private Map<String, Integer> drawLosses() {
+        Map<String, Integer> losses = new TreeMap<>();
+        unsynced.forEach(change -> losses.merge(change.volume(), 1, Integer::sum));
+        if (tearing) {
+            losses.replaceAll((volume, count) -> count - random.nextInt(count + 1));
+        }
+        return losses;
     }
 
     /** Forgets all volumes, as an empty disk in place of this one would. */

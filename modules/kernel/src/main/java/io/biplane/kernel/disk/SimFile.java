@@ -16,6 +16,7 @@ public final class SimFile implements AppendFile {
     private static final long IN_RESERVE = 0;
 
     private final SimulatedVolumes disk;
+    private final String name;
     private final Content content;
 
     /** What outlives the process. */
@@ -68,6 +69,7 @@ public final class SimFile implements AppendFile {
     /** The file of that name. */
     public SimFile(SimulatedVolumes disk, String name) {
         this.disk = disk;
+        this.name = name;
         this.content = disk.volume(name, Content::new);
     }
 
@@ -87,7 +89,7 @@ public final class SimFile implements AppendFile {
         }
         System.arraycopy(added, 0, content.bytes, before, added.length);
         content.length = after;
-        disk.written(IN_RESERVE, added.length, new SimulatedVolumes.Undo() {
+        disk.written(name, IN_RESERVE, added.length, new SimulatedVolumes.Undo() {
             @Override
             public void run() {
                 content.length = before;
@@ -105,6 +107,6 @@ public final class SimFile implements AppendFile {
         byte[] bytesBefore = content.bytes;
         int lengthBefore = content.length;
         content.set(whole, whole.length);
-        disk.written(IN_RESERVE, whole.length, () -> content.set(bytesBefore, lengthBefore));
+        disk.written(name, IN_RESERVE, whole.length, () -> content.set(bytesBefore, lengthBefore));
     }
 }

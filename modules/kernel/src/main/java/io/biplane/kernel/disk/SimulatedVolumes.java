@@ -9,7 +9,9 @@ import java.util.function.Supplier;
  * Where the simulated forms of a disk's stores keep what outlives the process: objects in place of
  * files. Whoever changes a volume reports the change together with the way back. A killed process
  * keeps what it wrote (the page cache stays). A power loss runs the way back of every change that
- * no completed sync covers, newest first; a torn tail may spare a prefix of them.
+ * no completed sync covers, newest first. A torn tail may spare a prefix of each volume's: a volume
+ * keeps the order of its own changes, as a file with a log does, and two volumes keep none between
+ * them.
  *
  * <p>For the stores alone: everybody else has bytes ({@link Disk#records}) or one of the stores.
  */
@@ -20,15 +22,16 @@ public interface SimulatedVolumes {
     /**
      * Reports a change just made to a volume.
      *
+     * @param volume its name
      * @param growthBytes by how much the change made the volume larger; negative when smaller
      * @param writtenBytes what the next sync has to move because of it; not negative
      * @param undo takes the change back; run at power loss unless a sync completed after this call
      */
-    void written(long growthBytes, long writtenBytes, Undo undo);
+    void written(String volume, long growthBytes, long writtenBytes, Undo undo);
 
     /** As the other, of a change that writes what it grows by. */
-    default void written(long growthBytes, Undo undo) {
-        written(growthBytes, Math.max(0, growthBytes), undo);
+    default void written(String volume, long growthBytes, Undo undo) {
+        written(volume, growthBytes, Math.max(0, growthBytes), undo);
     }
 
     /** The way back of one change. */

@@ -7,7 +7,8 @@
  * {@code SimulatedVolumes} is for the stores that have a simulated form.
  *
  * <p>Invariants: a kill keeps every write; a power loss undoes exactly the changes no completed
- * sync covers, newest first, save for a torn tail; syncs complete in the order asked for.
+ * sync covers, newest first, save for a torn tail, which spares a prefix of each volume's; syncs
+ * complete in the order asked for, and each covers all volumes.
  *
  * <p>Left out: several devices a machine, writes that begin before their sync, compactions, and
  * pages that a failed sync marks clean (after a failure here a later sync covers them; Linux may
@@ -15,6 +16,7 @@
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
  *
- * <p>Decisions: docs/decisions/0091, docs/decisions/0155, docs/decisions/0230.
+ * <p>Decisions: docs/decisions/0091, docs/decisions/0155, docs/decisions/0230,
+ * docs/decisions/0334.
  */
 package io.biplane.kernel.disk;

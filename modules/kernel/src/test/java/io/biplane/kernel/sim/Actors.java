@@ -84,7 +84,7 @@ final class Actors {
                 if (message.equals("tick")) {
                     services.charge(services.random("work").nextLong(2_000_000));
                     volume[0]++;
-                    SimulatedVolumes.of(services.disk()).written(8, () -> volume[0]--);
+                    SimulatedVolumes.of(services.disk()).written("count", 8, () -> volume[0]--);
                     services.disk().sync(outcome -> context.getSelf().tell(outcome));
                     services.transport().send(peer, "in", new Ask(context.getSelf()));
                 } else if (message instanceof Ask ask) {

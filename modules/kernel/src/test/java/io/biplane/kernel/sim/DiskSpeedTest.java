@@ -35,7 +35,8 @@ class DiskSpeedTest {
             int kilobytes = text.equals("sync") ? 0 : Integer.parseInt(text.split(" ")[1]);
             Runnable ended = () -> done.add(text + "@" + services.monotonicNanos() / MS);
             if (text.startsWith("write")) {
-                SimulatedVolumes.of(services.disk()).written((long) kilobytes * KILOBYTE, () -> {});
+                SimulatedVolumes.of(services.disk())
+                        .written("data", (long) kilobytes * KILOBYTE, () -> {});
             } else if (text.startsWith("read")) {
                 services.disk().transfer((long) kilobytes * KILOBYTE, ended);
             } else {

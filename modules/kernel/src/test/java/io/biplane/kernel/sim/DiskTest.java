@@ -63,11 +63,12 @@ class DiskTest {
                                 outcomes.add(outcome + "@" + services.monotonicNanos() / MS));
             } else if (text.equals("drop")) {
                 String first = log.lines.remove(0);
-                SimulatedVolumes.of(services.disk()).written(-100, () -> log.lines.add(0, first));
+                SimulatedVolumes.of(services.disk())
+                        .written("log", -100, () -> log.lines.add(0, first));
             } else if (services.disk().hasRoomFor(100)) {
                 log.lines.add(text);
                 SimulatedVolumes.of(services.disk())
-                        .written(100, () -> log.lines.remove(log.lines.size() - 1));
+                        .written("log", 100, () -> log.lines.remove(log.lines.size() - 1));
             } else {
                 outcomes.add("full");
             }
@@ -214,6 +215,51 @@ class DiskTest {
             volume.subList(1, volume.size()).clear();
         }
         assertThat(lengths).containsExactly(1, 2, 3, 4);
+    }
+
+    /** Each pair of lengths occurs, so a later write to one is there without an earlier one. */
+    @Test
+    void when_tailsTear_then_eachVolumeKeepsAPrefixOfItsOwn() {
+        TreeSet<String> left = new TreeSet<>();
+        host.begin(new HostFault.TornTails());
+        for (int round = 0; round < 100; round++) {
+            boot();
+            SimulatedVolumes disk = SimulatedVolumes.of(host.services().orElseThrow().disk());
+            long usedBefore = host.disk().usedBytes();
+            StringBuilder rows = new StringBuilder();
+            StringBuilder log = new StringBuilder();
+            append(disk, "rows", rows, 'a');
+            append(disk, "log", log, 'x');
+            append(disk, "rows", rows, 'b');
+            append(disk, "log", log, 'y');
+            host.powerOff();
+            left.add(rows + "|" + log);
+            assertThat(host.disk().usedBytes() - usedBefore)
+                    .isEqualTo(rows.chars().filter(Character::isLetter).count()
+                            + log.chars().filter(Character::isLetter).count());
+        }
+        assertThat(left)
+                .containsExactlyInAnyOrder(
+                        "~|~", "~|x~", "~|xy", "a~|~", "a~|x~", "a~|xy", "ab|~", "ab|x~", "ab|xy");
+    }
+
+    /** Writes a letter, of which {@code ~} is left when it is torn. */
+    private static void append(
+            SimulatedVolumes disk, String name, StringBuilder volume, char letter) {
+        int before = volume.length();
+        volume.append(letter);
+        disk.written(name, 1, new SimulatedVolumes.Undo() {
+            @Override
+            public void run() {
+                volume.setLength(before);
+            }
+
+            @Override
+            public void tear(SimRandom random) {
+                run();
+                volume.append('~');
+            }
+        });
     }
 
     @Test

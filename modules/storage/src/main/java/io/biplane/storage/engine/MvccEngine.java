@@ -56,6 +56,7 @@ final class MvccEngine implements Engine {
         if (volumes.isPresent()) {
             volumes.get()
                     .written(
+                            Engine.VOLUME,
                             volume.usedBytes() - before,
                             batch.loggedBytes(),
                             () -> undo.run(latest.get()));

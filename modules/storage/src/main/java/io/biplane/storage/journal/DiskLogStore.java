@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 public final class DiskLogStore implements LogStore {
     private final Disk disk;
     private final SimulatedVolumes volumes;
+    private final String volumeName;
     private final Volume volume;
 
     private static final class Volume implements Damageable {
@@ -57,6 +58,7 @@ public final class DiskLogStore implements LogStore {
     public DiskLogStore(Disk disk, String volumeName) {
         this.disk = disk;
         this.volumes = SimulatedVolumes.of(disk);
+        this.volumeName = volumeName;
         this.volume = volumes.volume(volumeName, Volume::new);
     }
 
@@ -69,7 +71,7 @@ public final class DiskLogStore implements LogStore {
         }
         long before = index.highest();
         index.append(new LogIndex.Entry<>(batch.first(), batch.last(), HeldBatch.of(batch)));
-        volumes.written(batch.bytes(), () -> index.takeBackAppend(before));
+        volumes.written(volumeName, batch.bytes(), () -> index.takeBackAppend(before));
     }
 
     @Override
@@ -82,7 +84,7 @@ public final class DiskLogStore implements LogStore {
             long freedBytes = dropped.stream()
                     .mapToLong(entry -> entry.batch().sizeBytes())
                     .sum();
-            volumes.written(-freedBytes, () -> index.takeBackDelete(before, dropped));
+            volumes.written(volumeName, -freedBytes, () -> index.takeBackDelete(before, dropped));
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.zip.CRC32C;
 final class DiskSnapshotVault implements SnapshotVault {
     private final Disk disk;
     private final SimulatedVolumes volumes;
+    private final String volumeName;
     private final Volume volume;
 
     /** A snapshot where it lies, and the checksum written with it. */
@@ -86,6 +87,7 @@ final class DiskSnapshotVault implements SnapshotVault {
     DiskSnapshotVault(Disk disk, String volumeName) {
         this.disk = disk;
         this.volumes = SimulatedVolumes.of(disk);
+        this.volumeName = volumeName;
         this.volume = volumes.volume(volumeName, Volume::new);
     }
 
@@ -99,6 +101,7 @@ final class DiskSnapshotVault implements SnapshotVault {
         long number = snapshot.sequenceNumber();
         Optional<Held> before = Optional.ofNullable(snapshots.put(number, Held.of(snapshot)));
         volumes.written(
+                volumeName,
                 snapshot.bytes() - before.map(old -> old.snapshot().bytes()).orElse(0),
                 snapshot.bytes(),
                 () -> before.ifPresentOrElse(
@@ -130,6 +133,7 @@ final class DiskSnapshotVault implements SnapshotVault {
         if (!dropped.isEmpty()) {
             dropped.forEach(held -> snapshots.remove(held.snapshot().sequenceNumber()));
             volumes.written(
+                    volumeName,
                     -dropped.stream().mapToLong(held -> held.snapshot().bytes()).sum(),
                     () -> dropped.forEach(
                             held -> snapshots.put(held.snapshot().sequenceNumber(), held)));

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.SimulatedVolumes;
+import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.host.Disk;
 import io.biplane.kernel.sim.Host;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * The tests' disk behaves as the kernel's simulated disk: same writes, syncs, kills and power
@@ -26,7 +28,7 @@ import java.util.List;
 class FakeDiskParityTest {
     private static final long SYNC_NANOS = 1_000;
 
-    /** A disk under test with one volume, a list that is only appended to. */
+    /** A disk under test whose volumes are lists that are only appended to. */
     private interface Subject {
         Disk disk();
 
@@ -35,10 +37,13 @@ class FakeDiskParityTest {
         void kill();
 
         void powerOff();
+
+        void powerOffTearing();
     }
 
     private static final class Fake implements Subject {
         private final FakeDisk disk = new FakeDisk();
+        private final SimRandom random = new SimRandom(1, "tears");
 
         @Override
         public Disk disk() {
@@ -58,6 +63,11 @@ class FakeDiskParityTest {
         @Override
         public void powerOff() {
             disk.powerOff();
+        }
+
+        @Override
+        public void powerOffTearing() {
+            disk.powerOffTearing(random);
         }
     }
 
@@ -100,6 +110,13 @@ class FakeDiskParityTest {
             host.powerOff();
             boot();
         }
+
+        @Override
+        public void powerOffTearing() {
+            ActiveFault tearing = host.begin(new HostFault.TornTails());
+            powerOff();
+            tearing.end();
+        }
     }
 
     @Test
@@ -107,6 +124,28 @@ class FakeDiskParityTest {
         for (long seed = 1; seed <= 6; seed++) {
             assertThat(run(new Fake(), seed)).as("seed " + seed).isEqualTo(run(new Real(), seed));
         }
+    }
+
+    /** Each draws for itself, so what is compared is all that can be left. */
+    @Test
+    void when_tailsTear_then_bothCanBeLeftWithTheSame() {
+        assertThat(leftByTornTails(new Fake())).isEqualTo(leftByTornTails(new Real()));
+    }
+
+    private static TreeSet<String> leftByTornTails(Subject subject) {
+        TreeSet<String> left = new TreeSet<>();
+        for (int round = 0; round < 100; round++) {
+            List<List<Integer>> volumes = List.of(new ArrayList<>(), new ArrayList<>());
+            for (int step = 0; step < 4; step++) {
+                List<Integer> volume = volumes.get(step % 2);
+                volume.add(step);
+                SimulatedVolumes.of(subject.disk())
+                        .written("data-" + step % 2, 1, () -> volume.remove(volume.size() - 1));
+            }
+            subject.powerOffTearing();
+            left.add(volumes.toString());
+        }
+        return left;
     }
 
     private static List<String> run(Subject subject, long seed) {
@@ -118,7 +157,7 @@ class FakeDiskParityTest {
             int draw = random.nextInt(10);
             if (draw < 6) {
                 volume.add(step);
-                volumes.written(1, () -> volume.remove(volume.size() - 1));
+                volumes.written("data", 1, () -> volume.remove(volume.size() - 1));
             } else if (draw < 8) {
                 subject.disk().sync(outcome -> log.add("told " + outcome));
                 subject.completeSync(draw == 6 ? Disk.SyncOutcome.SYNCED : Disk.SyncOutcome.FAILED);

@@ -29,7 +29,7 @@ class SimulatedRecordsTest extends RecordsContract {
 
             @Override
             public void losePower(SimRandom random) {
-                disk.powerOffTearing(random.nextInt(disk.unsyncedWrites() + 1), random);
+                disk.powerOffTearing(random);
             }
         };
     }

@@ -32,7 +32,7 @@ import java.util.List;
 
 /**
  * A node's three stores on one disk that loses power, again and again: what a sync covered is
- * there, of the rest a prefix in the order it was written, and every byte is what was written.
+ * there, of the rest a prefix in each store, and every byte is what was written.
  */
 class PowerLossTest {
     private static final Span ALL = new Span(Key.MIN, Key.MAX);
@@ -49,12 +49,16 @@ class PowerLossTest {
     /** The stores as one process has them. A step writes to each of them, in this order. */
     private record Stores(Disk disk, LogStore journal, Engine engine) {
         void write(long step) {
-            disk.records().write("step", Long.toString(step).getBytes(US_ASCII));
+            record(step);
             journal.append(Workload.LOG, Workload.journalBatch(step));
             if (step % 20 == 0) {
                 journal.deleteTo(Workload.LOG, Workload.deletedTo(step));
             }
             engine.apply(Workload.engineBatch(step));
+        }
+
+        private void record(long step) {
+            disk.records().write("step", Long.toString(step).getBytes(US_ASCII));
         }
 
         long recorded() {
@@ -68,12 +72,14 @@ class PowerLossTest {
             return journal.highestSequenceNumber(Workload.LOG) / Workload.EVENTS_PER_BATCH;
         }
 
-        /** Brings journal and engine to the step that the records have. */
+        /** Brings all three to the step that the furthest has. */
         void catchUp() {
-            for (long step = journaled() + 1; step <= recorded(); step++) {
+            long furthest = Math.max(recorded(), Math.max(journaled(), Workload.applied(engine)));
+            record(furthest);
+            for (long step = journaled() + 1; step <= furthest; step++) {
                 journal.append(Workload.LOG, Workload.journalBatch(step));
             }
-            for (long step = Workload.applied(engine) + 1; step <= recorded(); step++) {
+            for (long step = Workload.applied(engine) + 1; step <= furthest; step++) {
                 engine.apply(Workload.engineBatch(step));
             }
         }
@@ -126,13 +132,12 @@ class PowerLossTest {
                 stores.write(stores.recorded() + 1);
             }
             long written = stores.recorded();
-            disk.powerOffTearing(random.nextInt(disk.unsyncedWrites() + 1), random);
+            disk.powerOffTearing(random);
 
             Stores left = onSimulated(disk);
             assertThat(left.recorded()).isBetween(synced, written);
-            assertThat(left.journaled()).isBetween(Math.max(synced, left.recorded() - 1), written);
-            assertThat(Workload.applied(left.engine()))
-                    .isBetween(Math.max(synced, left.journaled() - 1), left.journaled());
+            assertThat(left.journaled()).isBetween(synced, written);
+            assertThat(Workload.applied(left.engine())).isBetween(synced, written);
             check(left, loss % 50 == 0);
             partial += left.recorded() != synced && left.recorded() != written ? 1 : 0;
         }
