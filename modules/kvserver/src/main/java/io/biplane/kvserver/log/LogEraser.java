@@ -2,6 +2,7 @@ package io.biplane.kvserver.log;
 
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.AbstractPersistentActor;
@@ -12,11 +13,17 @@ import akka.persistence.DeleteSnapshotsSuccess;
 import akka.persistence.Recovery;
 import akka.persistence.SnapshotSelectionCriteria;
 
+import io.biplane.kernel.host.Disk;
 import io.biplane.kernel.trace.TraceName;
+
+import java.util.function.Consumer;
 
 /**
  * Deletes what a log that nobody will open again has left in the journal and in the snapshot store.
  * Spawned by the store once the replica and its {@link LogActor} have stopped; ends by itself.
+ *
+ * <p>It deletes nothing before the engine has synced. A loss of power may keep a deletion and take
+ * back the wipe before it: the replica would be there again, without its log and its vote.
  *
  * <p>The typed persistence API deletes only behind its own snapshots, so inside is a classic
  * persistent actor of the same name.
@@ -27,17 +34,25 @@ public final class LogEraser {
     /**
      * Erases the log named {@code name}.
      *
+     * @param syncEngine makes durable that the log's replica has left; when that fails the log
+     *     stays, for a later eraser
      * @param onErased called when nothing of it is left, durably
      */
-    public static Behavior<Done> create(String name, Runnable onErased) {
+    public static Behavior<Command> create(
+            String name, Consumer<Disk.SyncListener> syncEngine, Runnable onErased) {
         return Behaviors.setup(context -> {
-            Adapter.actorOf(
-                    context,
-                    Props.create(
-                            Deleting.class,
-                            () -> new Deleting(name, () -> context.getSelf().tell(Done.INSTANCE))),
-                    "deleting");
-            return Behaviors.receive(Done.class)
+            ActorRef<Command> self = context.getSelf();
+            syncEngine.accept(outcome -> self.tell(new EngineSynced(outcome)));
+            Props deleting = Props.create(
+                    Deleting.class, () -> new Deleting(name, () -> self.tell(Done.INSTANCE)));
+            return Behaviors.receive(Command.class)
+                    .onMessage(EngineSynced.class, synced -> {
+                        if (synced.outcome() != Disk.SyncOutcome.SYNCED) {
+                            return Behaviors.stopped();
+                        }
+                        Adapter.actorOf(context, deleting, "deleting");
+                        return Behaviors.same();
+                    })
                     .onMessageEquals(Done.INSTANCE, () -> {
                         onErased.run();
                         return Behaviors.stopped();
@@ -46,9 +61,14 @@ public final class LogEraser {
         });
     }
 
-    /** All it is told. */
+    /** What it tells itself. */
+    public sealed interface Command {}
+
+    @TraceName("log-eraser.engine-synced")
+    private record EngineSynced(Disk.SyncOutcome outcome) implements Command {}
+
     @TraceName("log-eraser.done")
-    public enum Done {
+    private enum Done implements Command {
         INSTANCE
     }
 

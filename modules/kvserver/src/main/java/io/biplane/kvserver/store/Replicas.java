@@ -100,7 +100,13 @@ final class Replicas {
             eraseIfSettled(range, RangeRecords.replicaOf(record.key()));
         }
         for (RangeState state : Bootstrap.states(setup.engine(), setup.views().newestFormat())) {
-            startOwn(state.descriptor(), false);
+            RangeDescriptor descriptor = state.descriptor();
+            if (descriptor.isOn(setup.self())) {
+                startOwn(descriptor, false);
+            } else {
+                // It has applied its own removal, and the process ended before the rows went.
+                bury(descriptor.id(), descriptor.nextReplicaId());
+            }
         }
         checkMemberships();
     }
@@ -231,11 +237,15 @@ final class Replicas {
         RangeId range = new RangeId(Long.parseLong(actorName.substring(NAME_PREFIX.length())));
         Hosted left = hosted.remove(range);
         leases -= left.holdsLease() ? 1 : 0;
+        bury(range, left.goneBelow().orElseThrow());
+    }
+
+    private void bury(RangeId range, long nextReplicaId) {
         WriteBatch.Builder batch = WriteBatch.builder();
         RangeState.load(setup.engine(), range, setup.views().newestFormat())
                 .ifPresent(state -> batch.clear(state.descriptor().span()));
         batch.clearLocals(RangeRecords.all(range));
-        settle(batch, range, left.goneBelow().orElseThrow());
+        settle(batch, range, nextReplicaId);
         setup.engine().apply(batch.build());
         eraseSettled(range);
     }
@@ -248,8 +258,8 @@ final class Replicas {
     }
 
     /**
-     * The record of a journal is there from before its first event until after its last is gone, so
-     * an erasure that the end of the process cut short is begun again at the next start.
+     * The record of a journal is there from its first sync until after its last event is gone, so an
+     * erasure that the end of the process cut short is begun again at the next start.
      */
     private void eraseIfSettled(RangeId range, long replicaId) {
         String eraser = ERASER_PREFIX + range.value() + "-" + replicaId;
@@ -258,6 +268,7 @@ final class Replicas {
             context.spawn(
                     LogEraser.create(
                             LogActor.name(range, replicaId),
+                            setup.engine()::sync,
                             () -> setup.engine()
                                     .apply(WriteBatch.builder()
                                             .removeLocal(RangeRecords.journal(range, replicaId))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -122,6 +123,48 @@ class JournalErasureTest {
             cluster.run(20 * SECONDS);
 
             assertGone(cluster, node, before);
+        }
+    }
+
+    /**
+     * Were the rows not durably gone by then, the torn tail of this seed would bring the replica
+     * back without its log and its vote.
+     */
+    @Test
+    void when_aTailTearsAsTheJournalGoes_then_theRowsDoNotComeBackWithoutIt() {
+        tearWhenFreed(12, 3 * ROW_BYTES / 2);
+    }
+
+    /** With this seed the replica's own removal stays applied, and the wipe behind it is lost. */
+    @Test
+    void when_aTailTearsAsTheRowsGo_then_theNextProcessBuriesTheReplica() {
+        tearWhenFreed(1, ROW_BYTES / 2);
+    }
+
+    /** A replica with one large row, which is in its log too, leaves. */
+    private static void tearWhenFreed(long seed, long freedBytes) {
+        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(4).ranges(1).seed(seed))) {
+            int node = stranger(cluster);
+            change(cluster, Optional.of(new NodeId(node)), Optional.empty());
+            cluster.run(2 * SECONDS);
+            cluster.ask(1, new KvRequest.Put(KEY, new byte[ROW_BYTES]));
+            cluster.run(100 * MILLIS);
+            long before = used(cluster, node);
+            cluster.host(node).begin(new HostFault.TornTails());
+            change(cluster, Optional.empty(), Optional.of(new NodeId(node)));
+            long latestNanos = cluster.sim.nowNanos() + 5 * SECONDS;
+            while (used(cluster, node) > before - freedBytes) {
+                assertThat(cluster.sim.nowNanos()).isLessThan(latestNanos);
+                cluster.sim.step();
+            }
+            cluster.host(node).powerOff();
+            cluster.boot(node);
+            cluster.run(3 * SECONDS);
+
+            assertThat(cluster.replica(node, cluster.rangeOf(KEY))).isEmpty();
+            assertThat(cluster.journals(node, cluster.rangeOf(KEY))).isEmpty();
+            assertThat(used(cluster, node)).isLessThan(before - 3 * ROW_BYTES / 2);
+            cluster.invariants.sweep();
         }
     }
 
