@@ -80,7 +80,7 @@ public sealed interface HostFault {
     /** Every disk sync reports success and makes nothing durable: a lying device. */
     record LostSyncs() implements HostFault {}
 
-    /** A loss of power keeps a random prefix of the changes that were not synced. */
+    /** A loss of power keeps a random prefix of each volume's changes that were not synced. */
     record TornTails() implements HostFault {}
 
     /**

@@ -47,7 +47,8 @@ public final class MachineFaultKeys {
     public static final VerbShape TORN_TAIL = VerbShape.withShorthand(
             MachineFault.TornTail.FACTS,
             "A loss of power leaves a part of the writes that were not synced, the last of them "
-                    + "perhaps torn.",
+                    + "perhaps torn. Each store keeps a part of its own: the log may have a later "
+                    + "write and the rows lack an earlier one.",
             NODE);
     public static final SchemaKey<MachineFault.DamageDisk.Store> STORE = required(
             "store",
