@@ -63,7 +63,8 @@ public final class FakeDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
-    public synchronized void written(String volume, long growthBytes, long writtenBytes, Undo undo) {
+    public synchronized void written(
+            String volume, long growthBytes, long writtenBytes, Undo undo) {
         usedBytes += growthBytes;
         unsynced.addLast(new Change(volume, growthBytes, undo));
     }

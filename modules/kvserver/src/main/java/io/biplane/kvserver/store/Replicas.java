@@ -258,8 +258,8 @@ final class Replicas {
     }
 
     /**
-     * The record of a journal is there from its first sync until after its last event is gone, so an
-     * erasure that the end of the process cut short is begun again at the next start.
+     * The record of a journal is there from its first sync until after its last event is gone, so
+     * an erasure that the end of the process cut short is begun again at the next start.
      */
     private void eraseIfSettled(RangeId range, long replicaId) {
         String eraser = ERASER_PREFIX + range.value() + "-" + replicaId;
