@@ -52,7 +52,7 @@ class DiskFailuresTest {
         String follower = cluster.node("follower(main.kv)").name();
         chaos.inject("torn_tail: " + follower);
         Fault stall = chaos.stallDisk(follower);
-        clock.run("500ms");
+        clock.run("2s");
         Fault outage = chaos.powerOff(follower);
         stall.heal();
         outage.heal();
