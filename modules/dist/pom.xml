@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- What is tested once more, of the archive with a Java of its own. -->
+    <with-java.tests>**/ArchiveTest.java</with-java.tests>
     <!-- What the command needs of a Java; no compiler. -->
     <runtime.modules>java.base,java.compiler,java.desktop,java.management,java.naming,java.sql,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs</runtime.modules>
   </properties>
@@ -65,6 +67,10 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties><with-java.tests>**/*ArchiveTest.java</with-java.tests></properties>
+    </profile>
     <!-- The same with a Java of its own, wherever jlink has the modules to make one of; -P'!with-java' leaves it out. -->
     <profile>
       <id>with-java</id>
@@ -110,7 +116,7 @@
               <execution>
                 <id>with-java</id><phase>integration-test</phase><goals><goal>test</goal></goals>
                 <configuration>
-                  <includes><include>**/*ArchiveTest.java</include></includes>
+                  <includes><include>${with-java.tests}</include></includes>
                   <systemPropertyVariables><biplane.archive>${project.build.directory}/biplane-${project.version}-with-java.tar.gz</biplane.archive></systemPropertyVariables>
                 </configuration>
               </execution>

@@ -224,7 +224,8 @@ class DiskTest {
         host.begin(new HostFault.TornTails());
         for (int round = 0; round < 100; round++) {
             boot();
-            SimulatedVolumes disk = SimulatedVolumes.of(host.services().orElseThrow().disk());
+            SimulatedVolumes disk =
+                    SimulatedVolumes.of(host.services().orElseThrow().disk());
             long usedBefore = host.disk().usedBytes();
             StringBuilder rows = new StringBuilder();
             StringBuilder log = new StringBuilder();

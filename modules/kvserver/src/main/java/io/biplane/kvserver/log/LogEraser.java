@@ -1,8 +1,8 @@
 package io.biplane.kvserver.log;
 
 import akka.actor.Props;
-import akka.actor.typed.Behavior;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.AbstractPersistentActor;

@@ -21,7 +21,6 @@
  * <p>Sources: CockroachDB {@code kvserver/store_raft.go} (coalesced heartbeats, wake on liveness),
  * {@code replicate_queue.go}, {@code store.go} (SetDraining).
  *
- * <p>Decisions: docs/decisions/0025, docs/decisions/0045, docs/decisions/0049,
- * docs/decisions/0334.
+ * <p>Decisions: docs/decisions/0025, docs/decisions/0045, docs/decisions/0049, docs/decisions/0334.
  */
 package io.biplane.kvserver.store;

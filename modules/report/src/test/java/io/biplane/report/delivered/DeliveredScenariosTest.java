@@ -49,8 +49,12 @@ final class DeliveredScenariosTest {
 
     private static final boolean REPEATS_ALL = "all".equals(System.getProperty("biplane.repeat"));
 
-    /** Runs share nothing, so two at a time are as good as one after another. */
-    private static final ExecutorService THREADS = Executors.newFixedThreadPool(2);
+    /**
+     * Runs share nothing, so two at a time are as good as one after another. With one seed it is
+     * one all the same: a second would take the compiler's processor, and both would run slow code
+     * for longer.
+     */
+    private static final ExecutorService THREADS = Executors.newFixedThreadPool(Math.min(2, SEEDS));
 
     @TempDir
     private static Path folder;

@@ -123,6 +123,7 @@ final class SwarmDrawTest {
 
     /** The copy lies beside a failure that a swarm found, and has to fail the same way. */
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("files")
     void the_expanded_copy_is_the_same_scenario_without_drawing(Path path) throws Exception {
         copiesAreTheSame(path, 4);

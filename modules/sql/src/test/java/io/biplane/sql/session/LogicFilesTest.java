@@ -52,6 +52,7 @@ class LogicFilesTest {
 
     /** Batches of 1, 2, 3 and 7 rows, so that every operator meets the end of one everywhere. */
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("files")
     void when_batchesAreSmall_then_resultsAreTheSame(Path file) {
         for (int batchRows : new int[] {1, 2, 3, 7}) {

@@ -65,6 +65,7 @@ class WireFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void damaged_messages_harm_nobody_else() {
         fuzz(50_000);
     }
