@@ -85,7 +85,7 @@ public final class Reasons {
             chain.addAll(leases.end(gap.get()));
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
-            chain.addAll(ofStep(sinceGatewayEnded(path, most)));
+            chain.addAll(ofStep(sinceGatewayEnded(whole, most)));
         }
         return chain;
     }
@@ -95,7 +95,13 @@ public final class Reasons {
         if (most.part() != Part.ASK || !most.host().equals(path.client())) {
             return most;
         }
-        long from = troubles.facts().conditions(most.about(), 0, most.fromNanos()).stream()
+        // The wait begins with that end, or later for an operation that was not due yet.
+        long begun = path.steps().stream()
+                .mapToLong(Step::fromNanos)
+                .filter(at -> at <= most.fromNanos())
+                .max()
+                .orElse(most.fromNanos());
+        long from = troubles.facts().conditions(most.about(), 0, begun).stream()
                 .filter(trouble -> trouble.kind() == Kind.PROCESS_DOWN)
                 .mapToLong(Trouble::fromNanos)
                 .max()

@@ -74,6 +74,8 @@ final class PathReader {
             }
             if (mark.stage() instanceof ClientStage || gateway(mark).isPresent()) {
                 own = mark;
+            } else if (mark.stage() == Forgotten.MIDDLE) {
+                own = StageReached.NONE; // the client may have gone to another node meanwhile
             }
             if (mark.stage() == ReplicaStage.LATCH_FREED) {
                 current = with(holders((List<?>) mark.about(), mark.atNanos()));
