@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Holds the list of planted bugs to the sources; cheap enough for every build. */
+/** Holds the list of planted bugs to the sources; {@code -Pthorough} also compiles them. */
 class PlantedBugsTest {
     private static List<PlantedBug> bugs() throws Exception {
         return Catalogue.read(ScenarioMutant.ROOT);

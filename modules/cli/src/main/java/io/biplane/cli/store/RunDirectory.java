@@ -98,8 +98,9 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
         throw CommandFailure.usage(
                 Files.isRegularFile(folder.resolve(SCENARIO))
                         ? refusal + "; -Dbiplane.shrink=60 makes a failure smaller. For this"
-                                + " command, write the test's steps and a horizon into a copy of "
-                                + SCENARIO + " there, and 'biplane run' that"
+                                + " command, copy " + SCENARIO + " out of that folder, which each"
+                                + " run empties, write the test's steps and a horizon into the"
+                                + " copy, and 'biplane run' that"
                         : refusal);
     }
 

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * from the language, none makes the simulator fail, loses a result or disagrees with
  * {@link SummaryOracle}.
  *
- * <p>A few are run each time. {@code mvn test -pl modules/cli -Pnightly -Dtest=FuzzTest} runs
- * 5,000; {@code -Dfuzz.from=N} and {@code -Dfuzz.runs=N} say which. What is found is told with its
- * smallest file, which belongs among the golden runs once it is mended.
+ * <p>A few are run with {@code -Pthorough}. {@code mvn test -pl modules/cli -Pnightly
+ * -Dtest=FuzzTest} runs 5,000; {@code -Dfuzz.from=N} and {@code -Dfuzz.runs=N} say which. What is
+ * found is told with its smallest file, which belongs among the golden runs once it is mended.
  */
 class FuzzTest {
     /** A second of processor time each, with the start of the JVM. */

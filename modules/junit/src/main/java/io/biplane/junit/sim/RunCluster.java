@@ -1,7 +1,7 @@
 package io.biplane.junit.sim;
 
-import io.biplane.scenario.expect.ChangeKinds;
-import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.types.ConditionText;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
@@ -44,12 +44,13 @@ final class RunCluster implements Cluster {
 
     @Override
     public long count(String kind) {
-        if (!ChangeKinds.ALL.contains(kind) && !kind.startsWith("fault.")) {
-            throw new IllegalArgumentException(
-                    "unknown kind of event '" + kind + "'" + Suggestion.hint(kind, ChangeKinds.ALL)
-                            + "; docs/state-changes.md lists them");
+        try {
+            return RunningTest.here()
+                    .run()
+                    .count(kind.startsWith("fault.") ? kind : ConditionText.kind(kind));
+        } catch (BadValue unknown) {
+            throw new IllegalArgumentException(unknown.getMessage());
         }
-        return RunningTest.here().run().count(kind);
     }
 
     @Override

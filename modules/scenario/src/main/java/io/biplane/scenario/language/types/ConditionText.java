@@ -40,8 +40,12 @@ public final class ConditionText {
 
     private ConditionText() {}
 
-    /** A kind of state change; one that is misspelt would never happen, and count as 0. */
-    static String kind(String text) throws BadValue {
+    /**
+     * A kind of state change; one that is misspelt would never happen, and count as 0.
+     *
+     * @throws BadValue when there is no such kind
+     */
+    public static String kind(String text) throws BadValue {
         if (!ChangeKinds.ALL.contains(text)) {
             throw BadValue.meaning(
                     "unknown kind of event '" + text + "'" + Suggestion.hint(text, ChangeKinds.ALL)
