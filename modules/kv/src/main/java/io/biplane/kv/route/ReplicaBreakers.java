@@ -159,6 +159,10 @@ final class ReplicaBreakers {
         if (breaker == null || !breaker.isTripped()) {
             return false;
         }
+        if (isIdle(breaker, nowNanos)) {
+            // Nobody has probed it meanwhile, and it may long be well: that is found out at once.
+            nextLookNanos = nowNanos;
+        }
         breakers.put(replica, breaker.wanted(nowNanos));
         lookSoon(nowNanos);
         return true;

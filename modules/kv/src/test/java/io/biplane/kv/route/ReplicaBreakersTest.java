@@ -108,6 +108,32 @@ class ReplicaBreakersTest {
         assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(2));
     }
 
+    /**
+     * With seed 150 of faults/standard the lease of liveness went to a replica that had been left
+     * out 40 s before. Two nodes waited an interval for its probe, and their records ran out.
+     */
+    @Test
+    void a_tripped_replica_that_was_left_alone_is_probed_as_soon_as_it_is_wanted() {
+        RouterHarness router = new RouterHarness().with(MODE, "all ranges");
+        router.learnWithLeaseholder(TABLE, 2);
+        router.send(1, read(TABLE));
+        for (int second = 1; second < 40; second++) {
+            router.passSeconds(1);
+            router.routes().stream()
+                    .filter(route -> route.target().equals(new NodeId(1)))
+                    .forEach(
+                            route -> router.answer(route, RouterHarness.okValue(Optional.empty())));
+        }
+        assertThat(router.changes()).contains("breaker.tripped n2");
+
+        router.learnWithLeaseholder(TABLE, 2);
+        router.send(2, read(TABLE));
+        assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(1));
+        router.passSeconds(0);
+
+        assertThat(router.onlyRoute().target()).as("the probe").isEqualTo(new NodeId(2));
+    }
+
     /** Who answers others is not stalled, as in the modelled system. */
     @Test
     void a_replica_that_answers_others_is_waited_for() {
