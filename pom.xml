@@ -67,6 +67,7 @@
     <!-- Which tests run when: docs/decisions/0335. -->
     <surefire.excludedGroups>slow,nightly</surefire.excludedGroups>
     <surefire.groups/>
+    <skipTests>false</skipTests>
     <tests.parallel>true</tests.parallel>
     <!-- Most classes of tests are over before the second compiler has earned its time (docs/decisions/0106). -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
@@ -232,6 +233,15 @@
       <id>large-pages</id>
       <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
       <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
+    </profile>
+    <!-- For whoever only wants what he may depend on: tests are neither compiled nor run, the format is not checked. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <skipTests>true</skipTests>
+      </properties>
     </profile>
     <profile>
       <id>thorough</id>

@@ -12,7 +12,6 @@
   <description>Projects of strangers, each built by a Maven of its own against installed artifacts</description>
 
   <properties>
-    <skipTests>false</skipTests>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
