@@ -69,6 +69,6 @@ expect:
     - not single_leaseholder with max_offset_check=false
   sometimes: [clock_refused, lease_acquired]
   before drifts: { kv.errors: 0, kv.p50: < 10ms }
-  overall with max_offset_check=true: { clock_stopped: at least 5 }
+  overall with max_offset_check=true: { clock_stopped: at least 6 }
   overall with max_offset_check=false: { clock_stopped: 0 }
   within 1s of two with max_offset_check=true: { kv.errors: 0 }
