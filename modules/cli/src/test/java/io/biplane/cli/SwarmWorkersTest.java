@@ -244,6 +244,11 @@ class SwarmWorkersTest {
             assertThat(late.run("swarm", file.toString(), "--bind", address)).isEqualTo(2);
             assertThat(late.err())
                     .contains("cannot listen at " + address, "port 0 is any free one");
+            Session worker = new Session().with("BIPLANE_OUT", folder.toString());
+            assertThat(worker.run("worker", "--join", address, "--bind", address))
+                    .isEqualTo(2);
+            assertThat(worker.err())
+                    .contains("--bind: cannot listen at " + address, "port 0 is any free one");
         }
         assertThat(wrong.run("worker")).isEqualTo(2);
         assertThat(wrong.run("worker", "--join", "127.0.0.1:0")).isEqualTo(2);

@@ -3,6 +3,7 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.clustered.coordinator.Results;
 import io.biplane.clustered.coordinator.SwarmCoordinator;
+import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -51,13 +52,8 @@ final class Visitors implements Results, AutoCloseable {
     void invite(HostPort bind, SwarmCoordinator.Work work) {
         try {
             coordinators.add(SwarmCoordinator.start(bind, work, this));
-        } catch (RuntimeException taken) {
-            Throwable reason = taken;
-            while (reason.getCause() != null) {
-                reason = reason.getCause();
-            }
-            throw CommandFailure.usage("--bind: cannot listen at " + bind + ": "
-                    + reason.getMessage() + "; port 0 is any free one");
+        } catch (ClusterSystem.CannotListen taken) {
+            throw CommandFailure.usage("--bind: " + taken.getMessage());
         }
         HostPort address = coordinators.get(0).address();
         tell("workers join with: biplane worker --join " + address);

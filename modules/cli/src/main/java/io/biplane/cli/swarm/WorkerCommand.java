@@ -6,6 +6,7 @@ import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
+import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
 
@@ -92,6 +93,8 @@ public final class WorkerCommand implements Callable<Integer> {
                 case REFUSED -> ExitCode.USAGE.number();
                 case INTERRUPTED, LOST -> ExitCode.INTERRUPTED.number();
             };
+        } catch (ClusterSystem.CannotListen taken) {
+            throw CommandFailure.usage("--bind: " + taken.getMessage());
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot keep results", unwritable);
         } catch (UncheckedIOException unwritable) {

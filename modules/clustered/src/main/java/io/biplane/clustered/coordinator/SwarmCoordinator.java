@@ -38,7 +38,7 @@ public final class SwarmCoordinator implements AutoCloseable {
     /**
      * Begins to listen.
      *
-     * @throws RuntimeException when it cannot listen there
+     * @throws ClusterSystem.CannotListen when it cannot listen there
      */
     public static SwarmCoordinator start(HostPort bind, Work work, Results results) {
         ActorSystem<ToCoordinator> system =

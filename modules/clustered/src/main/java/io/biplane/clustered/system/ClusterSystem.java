@@ -17,13 +17,28 @@ import java.util.Map;
 public final class ClusterSystem {
     private static final String NAME = "biplane-swarm";
 
+    /** A system did not start; the message has address, reason and remedy, for a person. */
+    public static final class CannotListen extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private CannotListen(HostPort at, RuntimeException cause) {
+            super(
+                    "cannot listen at " + at + ": " + reason(cause) + "; port 0 is any free one",
+                    cause);
+        }
+
+        private static String reason(Throwable failure) {
+            return failure.getCause() == null ? failure.getMessage() : reason(failure.getCause());
+        }
+    }
+
     private ClusterSystem() {}
 
     /**
      * Starts one.
      *
      * @param role {@code coordinator} or {@code worker}
-     * @throws RuntimeException when the port is in use or the host is none of this machine's
+     * @throws CannotListen when the port is in use or the host is none of this machine's
      */
     public static <T> ActorSystem<T> start(Behavior<T> guardian, String role, HostPort at) {
         Config own = ConfigFactory.parseMap(Map.of(
@@ -39,7 +54,11 @@ public final class ClusterSystem {
                 .resolve();
         // Before the system's threads all ask for a logger at once, of which SLF4J complains.
         LoggerFactory.getILoggerFactory();
-        return ActorSystem.create(guardian, NAME, config);
+        try {
+            return ActorSystem.create(guardian, NAME, config);
+        } catch (RuntimeException taken) {
+            throw new CannotListen(at, taken);
+        }
     }
 
     /** The address of a system that listens there. */

@@ -55,6 +55,7 @@ public record SwarmWorker(Settings settings, Simulator simulator, Consumer<Strin
      *
      * @param isInterrupted polled
      * @throws IOException when results cannot be kept in the folder
+     * @throws ClusterSystem.CannotListen when it cannot listen where it is to
      * @throws RuntimeException what {@link Simulator} threw; others make its runs
      */
     public Ending run(BooleanSupplier isInterrupted) throws IOException {
