@@ -56,8 +56,10 @@ record TrialResult(
             return new TrialResult(
                     seed, SwarmRun.Verdict.VACUOUS, "", "", result, Optional.of(thrown));
         }
-        String type = thrown.getClass().getSimpleName();
-        String place = Arrays.stream(thrown.getStackTrace())
+        // All that is thrown inside a simulation comes out of it in the same wrapper.
+        Throwable origin = unwrapped(thrown);
+        String type = origin.getClass().getSimpleName();
+        String place = Arrays.stream(origin.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(test.type().getName()))
                 .findFirst()
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())

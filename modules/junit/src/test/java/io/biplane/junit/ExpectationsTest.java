@@ -58,20 +58,30 @@ class ExpectationsTest {
         assertThat(launched.messages().get(0)).contains("throwing = NullPointerException.class");
     }
 
+    /** Seed 1 shows the bug, and the others fail otherwise: inside the simulation, and outside. */
     static class Throwing {
-        @BiplaneTest(seeds = 1)
+        @BiplaneTest(seeds = 3)
         @ExpectedToFail(value = "it divides by zero", throwing = ArithmeticException.class)
         void test(Simulation simulation) {
+            assertThat(simulation.seed()).isLessThan(3);
             simulation.after(1, () -> {
-                throw new ArithmeticException();
+                throw simulation.seed() == 1
+                        ? new ArithmeticException()
+                        : new ArrayStoreException();
             });
             simulation.runFor(2);
         }
     }
 
+    /** Once all that was thrown inside a simulation was one kind, so seed 1 hid seed 2. */
     @Test
-    void a_known_bug_may_be_an_exception_that_is_named() {
-        assertThat(Launched.run(Throwing.class, folder).lines().get(1))
-                .startsWith("aborted seed 1");
+    void a_known_bug_may_be_an_exception_that_is_named_and_is_no_other() {
+        assertThat(Launched.run(Throwing.class, folder).lines())
+                .map(line -> line.replaceAll(" at .*", ""))
+                .containsExactly(
+                        "successful seeds 1 to 3",
+                        "failed seed 2: ArrayStoreException",
+                        "failed seed 3: AssertionError",
+                        "aborted seed 1: ArithmeticException");
     }
 }
