@@ -49,6 +49,12 @@ class RealTimeUseTest {
                 public void otherMethod() { new shop.main.Till().sum(); }
                 public void biplane() { io.biplane.pace.Wall.now(); }
                 public void library() { library.Clock.now(); }
+                public void daemon() { new Thread().setDaemon(true); }
+                public void daemonTimer() { new java.util.Timer(true); }
+                public void daemonPool() { new java.util.concurrent.ForkJoinPool(); }
+                public void commonPool() { java.util.concurrent.ForkJoinPool.commonPool(); }
+                public void pool() { new java.util.concurrent.ThreadPoolExecutor(1, 1, 0, null, null); }
+                public void timedPool() { new java.util.concurrent.ScheduledThreadPoolExecutor(1); }
             }
             """;
 
@@ -121,7 +127,13 @@ class RealTimeUseTest {
         "byDefault,       ShopTest.java:9 System.nanoTime",
         "field,           ShopTest.java:7 System.nanoTime",
         "initialised,     ShopTest.java:7 System.nanoTime",
-        "madeElsewhere,   ShopTest.java:4 System.nanoTime"
+        "madeElsewhere,   ShopTest.java:4 System.nanoTime",
+        "daemon,          ShopTest.java:27 Thread",
+        "daemonTimer,     ShopTest.java:28 Timer",
+        "daemonPool,      ShopTest.java:29 ForkJoinPool",
+        "commonPool,      ShopTest.java:30 ForkJoinPool.commonPool",
+        "pool,            ShopTest.java:31 ThreadPoolExecutor",
+        "timedPool,       ShopTest.java:32 ScheduledThreadPoolExecutor"
     })
     void what_is_reached_is_refused_with_its_line(String method, String use) {
         assertThatThrownBy(() -> search(method)).hasMessageContaining(":\n  " + use + "\nUse ");
