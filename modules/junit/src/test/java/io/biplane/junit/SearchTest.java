@@ -133,7 +133,8 @@ class SearchTest {
         assertThat(Launched.run(Hurried.class, folder).messages())
                 .singleElement()
                 .asString()
-                .startsWith("ran out: the budget ended after 1 of 50 seeds");
+                .startsWith("ran out: the budget ended after 1 of 50 seeds")
+                .containsPattern("this machine runs [0-9]+\\.[0-9]{2} a second");
     }
 
     /** Expects what there is nothing to check of: one cluster has no border to another. */

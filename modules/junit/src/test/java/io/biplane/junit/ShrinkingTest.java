@@ -73,6 +73,25 @@ class ShrinkingTest {
         assertThat(failure("biplane.seed", "1")).contains("slow_disk", "pause", "isolate n1");
     }
 
+    /** Its one seed uses up its budget. */
+    static class Hurried {
+        @BiplaneTest(seeds = 1, budget = "1ms")
+        void test(Chaos chaos, SimClock clock) {
+            chaos.inject("pause: n2, for: 10ms");
+            clock.run("20ms");
+            throw new AssertionError("whatever happens");
+        }
+    }
+
+    @Test
+    void a_failure_is_told_whole_when_the_budget_has_ended() {
+        assertThat(Launched.run(Hurried.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("whatever happens", "pause n2")
+                .doesNotContain(" tried)");
+    }
+
     private String failure(String... settings) {
         return Launched.run(Shop.class, folder, settings).messages().get(0);
     }

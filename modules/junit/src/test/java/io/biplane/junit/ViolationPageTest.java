@@ -32,7 +32,9 @@ class ViolationPageTest {
         Path report = folder.resolve("out/" + Cleaning.class.getName() + ".test/s1");
 
         assertThat(shape(page))
-                .contains(shape(String.join("\n", message.lines().toList().subList(1, 3))));
+                .contains("```\n"
+                        + shape(String.join("\n", message.lines().toList().subList(1, 3)))
+                        + "\n```");
         List<String> files = page.lines()
                 .filter(line -> line.matches("\\| `[a-z]+(\\.[a-z]+|/)` \\|.*"))
                 .map(line -> line.split("`", 3)[1])
