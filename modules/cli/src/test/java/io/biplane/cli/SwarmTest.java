@@ -616,6 +616,14 @@ class SwarmTest {
         Session slow = session("b").with(() -> now[0] += 1_000_000_000L);
         assertThat(run(slow, "--seeds", "1", "--seed-budget", "3s")).isEqualTo(3);
         assertThat(slow.out()).contains("ran out  small seed 1");
+
+        // It counts for none of the floors that a gate has when nobody names any.
+        assertThat(run(slow, "--seeds", "1", "--seed-budget", "3s", "--gate")).isEqualTo(3);
+        assertThat(slow.out())
+                .contains(
+                        "runs: 0 came to a verdict, 1 have to",
+                        "faults: kill took effect 0 times, the floor is 1",
+                        "operations: 0 were acknowledged, 1 have to be");
     }
 
     @Test
