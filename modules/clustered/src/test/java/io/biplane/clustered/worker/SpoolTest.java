@@ -2,10 +2,16 @@ package io.biplane.clustered.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.clustered.coordinator.Results;
+import io.biplane.clustered.coordinator.SwarmCoordinator;
+import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
+import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -14,12 +20,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What a worker has made outlives its process, until the coordinator has it. */
 class SpoolTest {
+    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final ToWorker.Order ORDER =
             new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", "")), List.of(), 1);
 
@@ -59,6 +69,55 @@ class SpoolTest {
         new Spool(file).remove(place(0));
         assertThat(new Spool(file).all())
                 .isEqualTo(Map.of(place(1), SwarmRun.ranOut("a.yaml", 11)));
+    }
+
+    /** This worker can make no run, so the coordinator's result is that of the process before. */
+    @Test
+    @Tag("slow")
+    @Timeout(60)
+    void the_next_process_sends_what_the_last_made_and_forgets_it_when_it_has_arrived(
+            @TempDir Path folder) throws Exception {
+        Path file = work(folder, 0);
+        Leases leases = new Leases(1, Set.of());
+        leases.open(1);
+        Arrived arrived = new Arrived(new LinkedBlockingQueue<>());
+        FutureTask<SwarmWorker.Ending> working;
+        AtomicBoolean isOver = new AtomicBoolean();
+        try {
+            try (SwarmCoordinator swarm = SwarmCoordinator.start(
+                    ANY,
+                    new SwarmCoordinator.Work(
+                            "build", ORDER, job -> new ToWorker.Job(job, 0, 10, List.of()), leases),
+                    arrived)) {
+                SwarmWorker worker = new SwarmWorker(
+                        new SwarmWorker.Settings(swarm.address(), ANY, "build", 1, folder),
+                        (order, job, isGivenUp) -> Optional.empty(),
+                        news -> {});
+                working = new FutureTask<>(() -> worker.run(isOver::get));
+                new Thread(working).start();
+                assertThat(arrived.runs().take()).isEqualTo(SwarmRun.ranOut("a.yaml", 10));
+            }
+            assertThat(working.get()).isEqualTo(SwarmWorker.Ending.OVER);
+        } finally {
+            isOver.set(true);
+        }
+        assertThat(file).isEmptyFile();
+    }
+
+    private record Arrived(LinkedBlockingQueue<SwarmRun> runs) implements Results {
+        @Override
+        public void ended(int job, SwarmRun run) {
+            runs.add(run);
+        }
+
+        @Override
+        public void joined(String worker, int slots) {}
+
+        @Override
+        public void left(String worker) {}
+
+        @Override
+        public void stopped() {}
     }
 
     @Test
