@@ -41,7 +41,8 @@ case $MODE in
     nightly)
         # No day tries what another has tried.
         size=$((SEEDS_MIN > 1000 ? SEEDS_MIN : 1000))
-        first=$(($(date -u +%s) / 86400 * size))
+        day=$(($(date -u +%s) / 86400))
+        first=$((day * size))
         seeds=$first..$((first + size - 1))
         # The end of the budget is how a night ends, so it has floors and is no gate.
         count=$(printf '%s\n' "$known" | awk -F , '{ print NF }')
@@ -53,7 +54,7 @@ case $MODE in
         floors="--gate --floor=faults=0 --floor=sometimes=0 --floor=served=0"
         ;;
 esac
-for floor in $FLOORS; do
+for floor in ${FLOORS:-}; do
     floors="$floors --floor=$floor"
 done
 seeds=$known${known:+${seeds:+,}}$seeds
@@ -69,6 +70,7 @@ fi
 
 # The corpus is of seeds, so each has to make its run alone.
 code=$store/code
+# shellcheck disable=SC2086
 {
     GITHUB_STEP_SUMMARY=$store/more.md "$biplane" swarm "$@" --seeds "$seeds" --no-explore $floors --budget "$BUDGET" \
         --annotate github --color never --out "$store" 2>&1 && echo 0 >"$code" || echo $? >"$code"

@@ -83,6 +83,7 @@ record Action(Path folder) {
         assertThat(inputs.keySet()).containsAll(with.keySet());
         Map<?, ?> step = map(
                 ((Iterable<?>) map(action.get("runs")).get("steps")).iterator().next());
+        assertThat(step.get("id")).as("the step that outputs name").isEqualTo("run");
         Files.createDirectories(workspace());
         Path output = Files.writeString(folder.resolve("output"), "");
         Path summary = Files.writeString(folder.resolve("summary"), "");

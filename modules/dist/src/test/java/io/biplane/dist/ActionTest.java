@@ -101,6 +101,7 @@ class ActionTest {
         run(0);
         String first = seeds();
         assertThat(first).matches("\\d+\\.\\.\\d+");
+        assertThat(asked()).contains("--gate", "--no-explore");
         String[] ends = first.split("\\.\\.");
         assertThat(Long.parseLong(ends[1]) - Long.parseLong(ends[0])).isEqualTo(19);
         run(0);
@@ -150,6 +151,7 @@ class ActionTest {
                 "7\tx\tscenarios/a.yaml\n4\tx\tscenarios/b.yaml\n7\tx\tscenarios/b.yaml\n");
         run(0, "mode", "replay", "corpus", "seeds.tsv");
         assertThat(seeds()).isEqualTo("4,7");
+        assertThat(asked()).contains("--gate");
         run(0, "corpus", "seeds.tsv");
         assertThat(seeds()).matches("4,7,\\d+\\.\\.\\d+");
         run(0, "mode", "nightly", "corpus", "seeds.tsv", "floors", "served=0 drained=2");
@@ -191,6 +193,25 @@ class ActionTest {
             assertThat(ended.code()).isEqualTo(2);
             assertThat(ended.log()).contains("::error::" + one[2]);
         }
+    }
+
+    /** Where GitHub has checked this repository out, and the workspace cannot be written. */
+    @Test
+    void when_noCommandIsNamed_then_thatOfItsRepositoryRuns_andALostCorpusOnlyWarns()
+            throws Exception {
+        Path home = Files.createDirectories(folder.resolve("checkout/modules/dist/action"));
+        Files.copy(Path.of("action/run.sh"), home.resolve("run.sh"));
+        Path command = Files.writeString(
+                folder.resolve("checkout/biplane"),
+                "#!/bin/sh\necho 7 >\"$RUNNER_TEMP/biplane/swarm-corpus.tsv\"\n");
+        assertThat(command.toFile().setExecutable(true)).isTrue();
+
+        Action.Ended ended = action.run(
+                Map.of("scenarios", "scenarios/a.yaml", "corpus", "scenarios/a.yaml/seeds"),
+                Map.of("GITHUB_ACTION_PATH", home.toString()));
+
+        assertThat(ended.code()).as(ended.log()).isZero();
+        assertThat(ended.log()).contains("::warning::the corpus scenarios/a.yaml/seeds cannot be");
     }
 
     /** Inputs that do not exist, or are not understood, would show here. */
