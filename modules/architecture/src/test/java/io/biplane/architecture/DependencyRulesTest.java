@@ -131,6 +131,21 @@ class DependencyRulesTest {
                 .check(MainClasses.ALL);
     }
 
+    /** All else may run in the process of somebody's tests. */
+    @Test
+    void only_commands_end_the_process() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.biplane.cli..", "io.biplane.bench..")
+                .should()
+                .callMethod(System.class, "exit", int.class)
+                .orShould()
+                .callMethod(Runtime.class, "exit", int.class)
+                .orShould()
+                .callMethod(Runtime.class, "halt", int.class)
+                .check(MainClasses.ALL);
+    }
+
     @Test
     void packages_have_no_cycles() {
         cyclesPerModule().check(MainClasses.ALL);
