@@ -1,11 +1,11 @@
 package io.biplane.bench.cluster;
 
+import io.biplane.storage.file.FileTrees;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** Folders for runs whose files nobody reads. */
 public final class Folders {
@@ -22,10 +22,8 @@ public final class Folders {
 
     /** Removes it with all that lies in it. */
     public static void remove(Path folder) {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            FileTrees.delete(folder);
         } catch (IOException left) {
             throw new UncheckedIOException(left);
         }

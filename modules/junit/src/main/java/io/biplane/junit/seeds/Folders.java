@@ -1,15 +1,15 @@
 package io.biplane.junit.seeds;
 
+import io.biplane.storage.file.FileTrees;
+
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * Where a test's files go.
@@ -56,12 +56,6 @@ public record Folders(Path reports, Path corpus, int jobs, OptionalInt shrinkRun
     /** Makes a report's folder, or removes what an earlier run left in it. */
     public static void makeEmpty(Path folder) throws IOException {
         Files.createDirectories(folder);
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!file.equals(folder)) {
-                    Files.delete(file);
-                }
-            }
-        }
+        FileTrees.deleteInside(folder);
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.storage.chronicle;
 
+import io.biplane.storage.file.FileTrees;
+
 import net.openhft.chronicle.values.Values;
 
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.jar.JarEntry;
@@ -68,7 +69,7 @@ public final class GeneratedClasses {
             compile(none, List.of("--limit-modules", "java.base,java.compiler", "-d", out));
             pack(classes, jar);
         } finally {
-            delete(folder);
+            FileTrees.delete(folder);
         }
     }
 
@@ -132,14 +133,6 @@ public final class GeneratedClasses {
                 out.putNextEntry(entry);
                 Files.copy(each, out);
                 out.closeEntry();
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.fingerprint;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.storage.file.FileTrees;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -14,13 +15,11 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -160,17 +159,8 @@ public record RunFingerprint(
 
     /** Many runs would fill the disk. */
     private static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> walk = Files.walk(folder)) {
-            walk.sorted(Comparator.reverseOrder()).forEach(path -> {
-                try {
-                    Files.delete(path);
-                } catch (IOException kept) {
-                    throw new UncheckedIOException(kept);
-                }
-            });
+        if (Files.exists(folder)) {
+            FileTrees.delete(folder);
         }
     }
 }
