@@ -68,9 +68,12 @@ final class PathReader {
             if (mark.atNanos() > end) {
                 continue;
             }
-            boolean isOrphan = outlivesGateway(own, mark.atNanos(), ends);
-            if (isOrphan && !(mark.stage() instanceof ClientStage)) {
-                continue;
+            Optional<Long> endedAt = gatewayEnd(own, mark.atNanos(), ends);
+            if (endedAt.isPresent()) {
+                waitForGateway(own, endedAt.get());
+                if (!(mark.stage() instanceof ClientStage)) {
+                    continue;
+                }
             }
             if (mark.stage() instanceof ClientStage || gateway(mark).isPresent()) {
                 own = mark;
@@ -94,7 +97,10 @@ final class PathReader {
             begin(part.get(), mark.host(), about(mark, part.get()), mark.atNanos());
             before = mark;
         }
-        outlivesGateway(own, end, ends);
+        Optional<Long> endedAt = gatewayEnd(own, end, ends);
+        if (endedAt.isPresent()) {
+            waitForGateway(own, endedAt.get());
+        }
         close(end);
         if (steps.isEmpty()) {
             steps.add(current);
@@ -103,20 +109,23 @@ final class PathReader {
     }
 
     /**
-     * Whether the node that a statement was sent to has ended by then. From that end on its client
-     * waits for that node, whatever the statement was waiting for, and whatever others still do for
-     * it; a machine without power tells nobody.
+     * When the node that a statement was sent to has ended, if it has before an instant.
      *
      * @param own the last mark of the client or its session
      */
-    private boolean outlivesGateway(StageReached own, long at, ProcessEnds ends) {
-        Optional<String> gateway = gateway(own);
-        Optional<Long> endedAt = gateway.flatMap(node -> ends.first(node, own.atNanos(), at));
+    private static Optional<Long> gatewayEnd(StageReached own, long before, ProcessEnds ends) {
+        return gateway(own).flatMap(node -> ends.first(node, own.atNanos(), before));
+    }
+
+    /**
+     * From the end of a statement's node on its client waits for that node, whatever the statement
+     * was waiting for, and whatever others still do for it; a machine without power tells nobody.
+     */
+    private void waitForGateway(StageReached own, long endedAtNanos) {
         // A result that has left arrives.
-        if (endedAt.isPresent() && current.part() != Part.RESULT) {
-            begin(Part.ASK, origin, gateway.get(), endedAt.get());
+        if (current.part() != Part.RESULT) {
+            begin(Part.ASK, origin, gateway(own).orElseThrow(), endedAtNanos);
         }
-        return endedAt.isPresent();
     }
 
     /** The node that has a statement, if the mark says so. */
@@ -213,7 +222,7 @@ final class PathReader {
             Step first = new Step(
                     Part.EVALUATE, marks.get(0).host(), range, from, from, true, List.of());
             PathReader reader = new PathReader(first, range, Long.MIN_VALUE, rangeNames);
-            holders.add(new Holder(client, reader.steps(marks, until, new ProcessEnds())));
+            holders.add(new Holder(client, reader.steps(marks, until, ProcessEnds.NONE)));
         }
         return holders;
     }

@@ -4,7 +4,6 @@ import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.Causes;
 import io.biplane.kernel.trace.RequestTracer;
 import io.biplane.kernel.trace.Stage;
-import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.cluster.SimClusters;
@@ -46,7 +45,6 @@ public final class PathRecorder implements RequestTracer {
     private static final long SYNC_NANOS_MIN = 10_000_000L;
 
     private final Requests requests = new Requests();
-    private final ProcessEnds ends = new ProcessEnds();
     /** Those that ended ok: by load, then by when they were due. */
     private final Map<String, TreeMap<Long, Followed>> answered = new TreeMap<>();
     /** The others. */
@@ -54,6 +52,7 @@ public final class PathRecorder implements RequestTracer {
 
     private final Losses losses;
     private final WaitListener waits;
+    private final ProcessEnds ends;
     private final Following following;
     private Optional<Followed> wanted = Optional.empty();
     private long zeroNanos;
@@ -77,9 +76,11 @@ public final class PathRecorder implements RequestTracer {
      *
      * @param losses is told what the network loses
      * @param waits is told what requests wait for
+     * @param ends is asked when a path is read
      * @param following which operations are kept in any case
      */
-    public PathRecorder(Losses losses, WaitListener waits, Following following) {
+    public PathRecorder(Losses losses, WaitListener waits, ProcessEnds ends, Following following) {
+        this.ends = ends;
         this.waits = waits;
         this.losses = losses;
         this.following = following;
@@ -135,13 +136,6 @@ public final class PathRecorder implements RequestTracer {
     @Override
     public void lost(long atNanos, String from, String to, String verdict) {
         losses.lost(atNanos - zeroNanos, from, to, verdict);
-    }
-
-    /** Takes what happens to machines: with a process, what it does for its clients is over. */
-    public void onEvent(TraceEvent event) {
-        if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
-            ends.add(fault.host(), fault.atNanos() - zeroNanos);
-        }
     }
 
     /**

@@ -90,7 +90,7 @@ final class VariantRun implements AutoCloseable {
         this.seconds =
                 new Ticker(recording.isKept() ? SECOND_NANOS : Ticker.NEVER_NANOS, ticks::add);
         this.rows = new Ticker(request.displayEveryNanos(), observer::tick);
-        this.paths = new PathRecorder(losses, this::waited, request.following());
+        this.paths = new PathRecorder(losses, this::waited, this::processEnd, request.following());
         this.world = new World(plan, new PathListener(paths, observer));
         this.loads = world.loads();
         this.facts = new RunFacts(addresses());
@@ -124,6 +124,10 @@ final class VariantRun implements AutoCloseable {
             addresses.put(load.name(), cluster.fullName(world.addressOf(load.virtualCluster())));
         });
         return addresses;
+    }
+
+    private Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
+        return facts.processEnd(host, fromNanos, untilNanos);
     }
 
     Simulation simulation() {
@@ -245,7 +249,6 @@ final class VariantRun implements AutoCloseable {
     private void follow(long zero, TargetResolver targets) {
         if (request.following().isOn()) {
             paths.startAt(zero, simulation().causes());
-            simulation().trace().onStateChange(paths::onEvent);
             simulation().trace().follow(paths);
         }
         request.following().causes().ifPresent(causes -> causes.begins(zero, targets::nameOf));
