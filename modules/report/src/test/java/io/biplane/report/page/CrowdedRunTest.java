@@ -168,7 +168,7 @@ final class CrowdedRunTest {
             String why = "a reason that takes more words than any picture has room for ".repeat(4);
             slowest.add(new Explained(
                     "during partition n" + i + " | n1,n2,n3,n4,n5,n6,n7,n8,n9".repeat(4),
-                    new OperationPath(1, "kv-1", sample, "", steps),
+                    new OperationPath(1, "kv-1", sample, "", steps, List.of()),
                     List.of(new Cause(Cause.Kind.STEP, due, why))));
         }
         return new Explanations(slowest, List.of(), List.of());

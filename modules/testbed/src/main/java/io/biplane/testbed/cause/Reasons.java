@@ -95,16 +95,20 @@ public final class Reasons {
         if (most.part() != Part.ASK || !most.host().equals(path.client())) {
             return most;
         }
-        // The wait begins with that end, or later for an operation that was not due yet.
         long begun = path.steps().stream()
-                .mapToLong(Step::fromNanos)
-                .filter(at -> at <= most.fromNanos())
-                .max()
-                .orElse(most.fromNanos());
-        long from = troubles.facts().conditions(most.about(), 0, begun).stream()
-                .filter(trouble -> trouble.kind() == Kind.PROCESS_DOWN)
-                .mapToLong(Trouble::fromNanos)
-                .max()
+                .filter(step -> step.part() == Part.ASK && step.host().equals(path.client()))
+                .filter(step ->
+                        step.about().equals(most.about()) && step.untilNanos() > most.fromNanos())
+                .findFirst()
+                .orElse(most)
+                .fromNanos();
+        // The node may have ended before and since; it is the end that the statement met.
+        long from = path.strandedSinceNanos().stream()
+                .filter(since -> since <= begun)
+                .max(Comparator.naturalOrder())
+                .flatMap(since -> troubles.facts()
+                        .condition(most.about(), since, most.fromNanos(), Kind.PROCESS_DOWN))
+                .map(Trouble::fromNanos)
                 .orElse(most.fromNanos());
         return new Step(
                 Part.ASK,
@@ -128,7 +132,13 @@ public final class Reasons {
                         step.isOwn(),
                         step.holders()))
                 .toList();
-        return new OperationPath(path.line(), path.client(), path.operation(), path.error(), steps);
+        return new OperationPath(
+                path.line(),
+                path.client(),
+                path.operation(),
+                path.error(),
+                steps,
+                path.strandedSinceNanos());
     }
 
     /** What was waited for belongs to another node's part of a query. */

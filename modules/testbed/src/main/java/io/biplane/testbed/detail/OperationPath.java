@@ -10,11 +10,20 @@ import java.util.List;
  * @param operation what it was, with its load, its times and how it ended
  * @param error what the client was told; empty when it went well, or nobody told it anything
  * @param steps in order of time, without gaps between the first and the last
+ * @param strandedSinceNanos of each statement whose node ended while the client waited for it, when
+ *     it was last known to be on its way or at work there; for that of an earlier operation, this
+ *     may lie before the first step
  */
 public record OperationPath(
-        int line, String client, RawSample operation, String error, List<Step> steps) {
+        int line,
+        String client,
+        RawSample operation,
+        String error,
+        List<Step> steps,
+        List<Long> strandedSinceNanos) {
     public OperationPath {
         steps = List.copyOf(steps);
+        strandedSinceNanos = List.copyOf(strandedSinceNanos);
     }
 
     /**

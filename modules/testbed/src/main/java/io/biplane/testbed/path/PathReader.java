@@ -16,6 +16,7 @@ import io.biplane.testbed.detail.OperationPath.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,6 +33,7 @@ final class PathReader {
     private final long sentAtNanos;
 
     private final List<Step> steps = new ArrayList<>();
+    private final TreeSet<Long> strandedSinceNanos = new TreeSet<>();
     /** What happens at the place reached; its end is not known yet. */
     private Step current;
     /** The range whose log the operation is in; names the log's steps. */
@@ -53,12 +55,14 @@ final class PathReader {
         long due = followed.operation().dueAtNanos();
         Step queued = new Step(Part.QUEUE, followed.client(), "", due, due, true, List.of());
         PathReader reader = new PathReader(queued, "", followed.sentAtNanos(), rangeNames);
+        List<Step> steps = reader.steps(followed.marks(), followed.operation().doneAtNanos(), ends);
         return new OperationPath(
                 followed.entry().invokedLine(),
                 followed.client(),
                 followed.operation(),
                 followed.entry().error(),
-                reader.steps(followed.marks(), followed.operation().doneAtNanos(), ends));
+                steps,
+                List.copyOf(reader.strandedSinceNanos));
     }
 
     private List<Step> steps(List<StageReached> marks, long end, ProcessEnds ends) {
@@ -125,6 +129,7 @@ final class PathReader {
         // A result that has left arrives.
         if (current.part() != Part.RESULT) {
             begin(Part.ASK, origin, gateway(own).orElseThrow(), endedAtNanos);
+            strandedSinceNanos.add(own.atNanos());
         }
     }
 

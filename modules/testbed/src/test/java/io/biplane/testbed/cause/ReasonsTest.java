@@ -43,7 +43,8 @@ class ReasonsTest {
                 new RawSample("kv", "read", 2 * SECOND, 5 * SECOND, RawSample.Ending.OK),
                 "",
                 List.of(new OperationPath.Step(
-                        Part.ROUTE, "n1", "", 2 * SECOND, 7 * SECOND, true, List.of())));
+                        Part.ROUTE, "n1", "", 2 * SECOND, 7 * SECOND, true, List.of())),
+                List.of());
     }
 
     private List<String> reasons(Lane meta) {
@@ -93,7 +94,8 @@ class ReasonsTest {
                 "kv-1",
                 new RawSample("kv", "write", 2 * SECOND, 12 * SECOND, RawSample.Ending.OK),
                 "",
-                List.of(step(Part.LEASE, "main.kv/1", 2, 8), step(Part.SYNC, "main.kv/1", 8, 12)));
+                List.of(step(Part.LEASE, "main.kv/1", 2, 8), step(Part.SYNC, "main.kv/1", 8, 12)),
+                List.of());
     }
 
     private static OperationPath.Step step(Part part, String about, long from, long until) {
