@@ -36,18 +36,24 @@ timeline:
   - { at: 500ms, id: near-2, transfer_lease: { range: main.near/2, to: n5 } }
   - { at: 500ms, id: near-3, transfer_lease: { range: main.near/3, to: n5 } }
 
-  # 200 ms a second: across 400 ms after 2 s, 600 ms away at the end. Then back.
-  - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 200000ppm }, for: 3s }
-  - { after: drifts, id: back, clock_skew: { node: n3, drift: -200000ppm }, for: 3s }
+  # With its clock behind, n5 refuses the answer that brings it the descriptors: it has to have run a statement before.
+  # Clients that log in alone go to the nodes in turn; among those of near, all may miss n5. Each has asked once by now.
+  - { at: 725ms, id: spread, connection_storm: { load: kv } }
+
+  # 220 ms a second: across 400 ms after 1.8 s, so a probe, one a second, sees it before the end, at 660 ms. Then back.
+  - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 220000ppm }, for: 3s }
+  - { after: drifts, id: back, clock_skew: { node: n3, drift: -220000ppm }, for: 3s }
   - { after: back, id: drifts-again, restart: n3 }
 
   - { at: 2s, id: behind, clock_jump: { node: n5, by: -10s }, for: 9s }
   - { after: behind, id: behind-again, restart: n5 }
 
-  - { at: 10s, id: far, clock_jump: { node: n7, by: +8h }, for: 2s }
+  - { at: 10s, id: far, clock_jump: { node: n7, by: +8h }, for: 1500ms }
   - { after: far, id: far-again, restart: n7 }
 
-  - { at: 15s, id: two, clock_jump: { node: [n3, n5], by: +10s }, for: 2s }
+  # A quiet range that one of them leads wakes when they are back, at 15 s, and has a leader an election timeout later, 4 s
+  # at most. Requests find it after one more pause, of about 1 s: the run has to last that long, or they count as errors.
+  - { at: 13s, id: two, clock_jump: { node: [n3, n5], by: +10s }, for: 1500ms }
   - { after: two, id: two-again, restart: [n3, n5] }
 
 warmup: 500ms
