@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.testbed.change.TestbedChange;
 
 import org.junit.jupiter.api.Test;
 
@@ -223,6 +224,9 @@ class StateChangesTest {
                 | --- | --- | --- | --- |
                 """);
         rows.values().forEach(page::append);
+        page.append("\n`fault.*` stands for `")
+                .append(String.join("`, `", TestbedChange.FaultHappened.KINDS))
+                .append("`. A test counts them with `Cluster.count`; `event(kind)` takes none.\n");
         return page.toString();
     }
 

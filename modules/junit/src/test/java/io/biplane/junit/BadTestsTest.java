@@ -239,6 +239,15 @@ class BadTestsTest {
         }
     }
 
+    static class MisspeltFault {
+        @BiplaneTest(seeds = 1)
+        void test(Cluster cluster, SimClock clock) {
+            clock.run("100ms");
+            assertThat(cluster.count("fault.host.kill")).isZero();
+            assertThat(cluster.count("fault.disk.partly_writen")).isZero();
+        }
+    }
+
     static class NothingToCompare {
         @BiplaneTest
         @Compare(key = "clusters.*.version", values = "24.1")
@@ -295,6 +304,7 @@ class BadTestsTest {
                 Arguments.of(Timeless.class, "lets no time pass"),
                 Arguments.of(BadStep.class, "n9"),
                 Arguments.of(MisspeltKind.class, "did you mean 'breaker.tripped'"),
+                Arguments.of(MisspeltFault.class, "did you mean 'fault.disk.partly_written'"),
                 Arguments.of(Sleeps.class, "BadTestsTest.java:"),
                 Arguments.of(Sleeps.class, "Thread.sleep"),
                 Arguments.of(SleepsBefore.class, "Thread.sleep"),

@@ -25,8 +25,7 @@ public interface Cluster {
      * {@code breaker.tripped}, {@code lease.transferred}. The kinds are those of
      * docs/state-changes.md and of a report's {@code events.jsonl}.
      *
-     * @throws IllegalArgumentException when there is no such kind; whatever begins with
-     *     {@code fault.} is taken for one
+     * @throws IllegalArgumentException when there is no such kind
      */
     long count(String kind);
 

@@ -1,16 +1,23 @@
 package io.biplane.junit.sim;
 
+import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.ConditionText;
 import io.biplane.scenario.timeline.Target;
+import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The first cluster of the thread's run. */
 final class RunCluster implements Cluster {
+    private static final List<String> KINDS = Stream.concat(
+                    ChangeKinds.ALL.stream(), TestbedChange.FaultHappened.KINDS.stream())
+            .toList();
+
     private static SimCluster cluster() {
         return RunningTest.here().run().clusters().all().get(0);
     }
@@ -45,9 +52,7 @@ final class RunCluster implements Cluster {
     @Override
     public long count(String kind) {
         try {
-            return RunningTest.here()
-                    .run()
-                    .count(kind.startsWith("fault.") ? kind : ConditionText.kind(kind));
+            return RunningTest.here().run().count(ConditionText.kind(kind, KINDS));
         } catch (BadValue unknown) {
             throw new IllegalArgumentException(unknown.getMessage());
         }

@@ -387,11 +387,6 @@ public final class Simulation implements AutoCloseable {
         return loop.causes();
     }
 
-    /** Reports something done to the simulated world from outside the kernel, for the trace. */
-    public void noteFault(String host, String kind, String detail) {
-        trace.fault(loop.nowNanos(), host, kind, detail);
-    }
-
     EventLoop loop() {
         return loop;
     }

@@ -1,5 +1,7 @@
 package io.biplane.kernel.trace;
 
+import io.biplane.base.invariant.Invariant;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -227,6 +229,7 @@ public final class Trace {
 
     /** Someone did something to the host; empty host name: to the network as a whole. */
     public void fault(long nowNanos, String host, String kind, String detail) {
+        Invariant.check(FaultKinds.ALL.contains(kind), () -> "FaultKinds does not list " + kind);
         if (digesting) {
             long word = Hashes.text(Hashes.text(Hashes.text(host), kind), detail);
             digest = Hashes.fold(digest + nowNanos, word);

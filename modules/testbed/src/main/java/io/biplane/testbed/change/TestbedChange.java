@@ -1,5 +1,6 @@
 package io.biplane.testbed.change;
 
+import io.biplane.kernel.trace.FaultKinds;
 import io.biplane.kernel.trace.StateChange;
 
 import java.util.List;
@@ -85,6 +86,11 @@ public sealed interface TestbedChange extends StateChange {
      * @param detail as the trace says it
      */
     record FaultHappened(String fault, String detail) implements TestbedChange {
+        /** What {@link #kind} may be. */
+        public static final List<String> KINDS = FaultKinds.ALL.stream()
+                .map(fault -> new FaultHappened(fault, "").kind())
+                .toList();
+
         @Override
         public String kind() {
             return "fault." + fault;

@@ -46,10 +46,18 @@ public final class ConditionText {
      * @throws BadValue when there is no such kind
      */
     public static String kind(String text) throws BadValue {
-        if (!ChangeKinds.ALL.contains(text)) {
-            throw BadValue.meaning(
-                    "unknown kind of event '" + text + "'" + Suggestion.hint(text, ChangeKinds.ALL)
-                            + "; docs/state-changes.md lists them");
+        return kind(text, ChangeKinds.ALL);
+    }
+
+    /**
+     * The same for whoever knows more kinds than the language does.
+     *
+     * @throws BadValue when it is none of them
+     */
+    public static String kind(String text, List<String> known) throws BadValue {
+        if (!known.contains(text)) {
+            throw BadValue.meaning("unknown kind of event '" + text + "'"
+                    + Suggestion.hint(text, known) + "; docs/state-changes.md lists them");
         }
         return text;
     }

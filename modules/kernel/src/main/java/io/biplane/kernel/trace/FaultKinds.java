@@ -1,0 +1,20 @@
+package io.biplane.kernel.trace;
+
+import java.util.List;
+
+/**
+ * The kinds of {@link TraceEvent.Fault}. The trace takes no other, so whoever counts one that is
+ * not here can be told that it never happens.
+ */
+public final class FaultKinds {
+    /** In ascending order. */
+    public static final List<String> ALL = List.of("""
+            actor.resume actor.stall clock.drift clock.offset cpu.cores cpu.slow disk.capacity
+            disk.damage disk.damage_found disk.lost_sync disk.move disk.partly_written
+            disk.power_loss disk.release disk.stall disk.sync_error disk.sync_latency
+            disk.torn_tail disk.wipe host.boot host.exit host.kill host.pause host.power_off
+            host.resume network.forget network.heal network.rule
+            """.strip().split("\\s+"));
+
+    private FaultKinds() {}
+}
