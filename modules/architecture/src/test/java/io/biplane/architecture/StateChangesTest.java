@@ -220,6 +220,10 @@ class StateChangesTest {
                 and fields are part of the digest: what changes here changes digests, and CHANGELOG says why. This page is generated (`-Dgolden.rewrite=true`).
                 Decision: `docs/decisions/0123-state-changes-are-types.md`.
 
+                A line of `events.jsonl` has `time`, `cluster` where there are several, `host`, `event`, which is the kind, and the kind's fields. `time` is in nanoseconds since
+                the run's zero, as in `history.jsonl`. Zero is when the set-up is over, which is not known while its lines are written: they count from minus one day
+                (-86400000000000), the start of the simulation. So every negative time is of the set-up, and distances among them are true; their distance to zero is not.
+
                 | kind | fields | word | record |
                 | --- | --- | --- | --- |
                 """);
