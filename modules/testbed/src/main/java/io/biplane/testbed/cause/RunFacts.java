@@ -16,17 +16,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /**
  * What a run told that may be a reason for something: processes that ended or stood still, and what
  * liveness did about it.
  */
 public final class RunFacts {
-    /** The topic of a machine's process, beside those of its SQL server and of its pauses. */
-    private static final String PROCESS = "process";
-
-    private final List<Past> past = new ArrayList<>();
+    private final List<Trouble> past = new ArrayList<>();
+    /** By machine; asked at each stage of each path that is read. */
+    private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
     /** By machine and topic. */
     private final Map<String, Trouble> open = new TreeMap<>();
 
@@ -49,9 +47,6 @@ public final class RunFacts {
 
     /** What the load balancer of a cluster thinks of a node from then on. */
     private record Marked(long atNanos, String virtualCluster, String node, boolean isUp) {}
-
-    /** A condition that is over. */
-    private record Past(String topic, Trouble trouble) {}
 
     private record Told(long atNanos, String host, KvServerChange change) {}
 
@@ -94,7 +89,7 @@ public final class RunFacts {
                 String over = endings.remove(host);
                 down(atNanos, host, "ended its process" + (over == null ? "" : over));
             }
-            case "host.boot" -> end(atNanos, host, PROCESS);
+            case "host.boot" -> end(atNanos, host, "process");
             case "host.pause" -> begin(atNanos, host, "pause", Kind.PAUSE, "stood still");
             case "host.resume" -> end(atNanos, host, "pause");
             default -> {
@@ -107,7 +102,8 @@ public final class RunFacts {
         end(atNanos, host, "pause");
         end(atNanos, host, "server");
         end(atNanos, host, "service");
-        begin(atNanos, host, PROCESS, Kind.PROCESS_DOWN, text);
+        begin(atNanos, host, "process", Kind.PROCESS_DOWN, text);
+        processEnds.computeIfAbsent(host, first -> new TreeSet<>()).add(atNanos);
     }
 
     private void begin(long atNanos, String host, String topic, Kind kind, String text) {
@@ -118,29 +114,20 @@ public final class RunFacts {
     private void end(long atNanos, String host, String topic) {
         Trouble over = open.remove(host + " " + topic);
         if (over != null) {
-            past.add(new Past(
-                    topic,
-                    new Trouble(over.kind(), over.host(), over.text(), over.fromNanos(), atNanos)));
+            past.add(new Trouble(over.kind(), over.host(), over.text(), over.fromNanos(), atNanos));
         }
     }
 
     /** The first end of a machine's process from one instant on and before another. */
     public Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
-        return Stream.concat(
-                        past.stream()
-                                .filter(over -> over.topic().equals(PROCESS))
-                                .map(Past::trouble),
-                        Stream.ofNullable(open.get(host + " " + PROCESS)))
-                .filter(down -> down.host().equals(host))
-                .map(Trouble::fromNanos)
-                .filter(at -> at >= fromNanos && at < untilNanos)
-                .findFirst();
+        return Optional.ofNullable(processEnds.get(host))
+                .map(ends -> ends.ceiling(fromNanos))
+                .filter(at -> at < untilNanos);
     }
 
     /** What was wrong with a machine's processes at some time of a stretch. */
     List<Trouble> conditions(String host, long from, long until) {
-        List<Trouble> all = new ArrayList<>();
-        past.forEach(over -> all.add(over.trouble()));
+        List<Trouble> all = new ArrayList<>(past);
         all.addAll(open.values());
         all.removeIf(
                 condition -> !condition.host().equals(host) || !condition.touches(from, until));

@@ -126,11 +126,7 @@ public final class KvWorkload implements Workload {
     }
 
     private String padded(String value) {
-        StringBuilder text = new StringBuilder(options.blockBytes).append(value).append(' ');
-        while (text.length() < options.blockBytes) {
-            text.append('.');
-        }
-        return text.toString();
+        return value + " " + ".".repeat(Math.max(0, options.blockBytes - value.length() - 1));
     }
 
     /**
