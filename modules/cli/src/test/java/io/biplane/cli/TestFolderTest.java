@@ -74,6 +74,28 @@ class TestFolderTest {
         assertThat(session.out()).contains("24.1", "linearizable(kv)").doesNotContain("25.2");
     }
 
+    /** The page's two operations, and the one other that it counts. */
+    @Test
+    void when_theHistoryIsCheckedAsThePageSays_then_theAnswerIsThePages() throws IOException {
+        String[] blocks = Files.readString(Path.of("..", "..", "docs", "violations.md"))
+                .split("(?s)```\\nbiplane (?=check history)")[1]
+                .split("```\\n");
+        Files.writeString(
+                folder.resolve("history.jsonl"), """
+                {"process":3,"type":"invoke","f":"write","value":[KEY,"3-3"],"time":540000000}
+                {"process":3,"type":"ok","f":"write","value":[KEY,"3-3"],"time":542868340}
+                {"process":4,"type":"invoke","f":"read","value":[KEY],"time":600000000}
+                {"process":4,"type":"ok","f":"read","value":[KEY,"3-3"],"time":601000000}
+                {"process":6,"type":"invoke","f":"read","value":[KEY],"time":1080000000}
+                {"process":6,"type":"ok","f":"read","value":[KEY],"time":1081166771}
+                """.replace("KEY", "-6268013896294600435"));
+
+        String[] command = blocks[0].strip().split(" ");
+        command[1] = folder.resolve(command[1]).toString();
+        assertThat(session.run(command)).as(session.err()).isEqualTo(1);
+        assertThat(session.out()).contains(blocks[2]);
+    }
+
     @Test
     void when_thereIsNothingToJudge_then_checkSaysWhy() throws IOException {
         Files.delete(folder.resolve("results.json"));
