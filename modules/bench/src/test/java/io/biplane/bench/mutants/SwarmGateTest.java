@@ -13,10 +13,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The swarm gate of this project's own build: the three scenarios that look for any bug hold
- * without one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the
- * journal are made, leases move, a node drains, a version is finalized, and the canaries are found.
- * A number of seeds and no budget, so that a slow machine comes to the same verdict.
+ * The swarm gate of this project's own build: the four scenarios that look for any bug hold without
+ * one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the journal
+ * are made, leases move, a node drains, tables are replaced, a version is finalized, and the
+ * canaries are found. A number of seeds and no budget, so that a slow machine comes to the same
+ * verdict.
  *
  * <p>Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
  * replicas of an ended process remembered.
@@ -33,6 +34,7 @@ class SwarmGateTest {
                                 "../../scenarios/faults/standard.yaml",
                                 "src/main/resources/dense.yaml",
                                 "src/main/resources/mixed.yaml",
+                                "src/main/resources/records.yaml",
                                 "--seeds=1..7",
                                 "--gate",
                                 "--floor=snapshot_sent=1",
@@ -47,7 +49,7 @@ class SwarmGateTest {
                 .redirectOutput(printed.toFile())
                 .start()
                 .waitFor();
-        assertThat(Files.readString(printed)).contains("HELD  21 of 21 runs");
+        assertThat(Files.readString(printed)).contains("HELD  28 of 28 runs");
         assertThat(code).isZero();
         assertThat(folder.resolve("store/latest/summary.html"))
                 .content()
