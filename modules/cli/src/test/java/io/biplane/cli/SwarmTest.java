@@ -325,6 +325,45 @@ class SwarmTest {
     }
 
     /**
+     * Another build learns otherwise, and might never make that run again.
+     *
+     * <p>Seen to fail with a corpus of seeds alone.
+     */
+    @Test
+    void a_run_that_was_broken_with_draws_of_others_has_them_again() throws Exception {
+        Map<Long, String> made = new ConcurrentSkipListMap<>();
+        ScenarioEngine quick = quick(made);
+        String file = folder.resolve("small.yaml").toString();
+        session("x").with(quick).run("run", file, "--seed", "3", "--swarm", "--draws-of", "17,402");
+        String drawn = made.remove(3L);
+        Path corpus = Files.createDirectory(folder.resolve("a")).resolve("swarm-corpus.tsv");
+        Files.writeString(corpus, "3\tx\t" + file + "\t17,402\n");
+
+        assertThat(run(session("a").with(quick), "--seeds", "1..3", "--no-explore"))
+                .isZero();
+        assertThat(made.get(3L)).as("each seed draws for itself").isNotEqualTo(drawn);
+        assertThat(corpus).as("which says nothing of that run").content().endsWith("\t17,402\n");
+
+        Session failing = session("a").with((request, observer) -> {
+            RunResult result = quick.run(request, observer);
+            if (request.header().first().seed() == 3) {
+                throw new IllegalStateException("planted");
+            }
+            return result;
+        });
+        run(failing, "--seeds", "1..3");
+        assertThat(made.get(3L)).isEqualTo(drawn);
+        assertThat(corpus)
+                .content()
+                .hasLineCount(1)
+                .doesNotStartWith("3\tx\t")
+                .endsWith("\t17,402\n");
+
+        assertThat(run(session("a").with(quick), "--seeds", "1..3")).isZero();
+        assertThat(corpus).as("it has held").isEmptyFile();
+    }
+
+    /**
      * Later generations are made of what earlier ones reached, whoever was quicker, and also when
      * the swarm was interrupted.
      *

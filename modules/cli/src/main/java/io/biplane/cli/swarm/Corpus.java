@@ -9,9 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Seeds that were broken, kept in the store, so that the next swarm of the same files begins with
@@ -20,15 +21,31 @@ import java.util.regex.Pattern;
  * @param path of the file; need not exist
  */
 record Corpus(Path path) {
-    private static final Pattern LINE = Pattern.compile("(\\d{1,18})\\t([^\\t]+)\\t(.+)");
+    private static final Pattern LINE = Pattern.compile(
+            "(\\d{1,18})\\t([^\\t]+)\\t([^\\t]+)(?:\\t(\\d{1,18}(?:,\\d{1,18})*))?");
 
     /**
      * A seed to begin with.
      *
      * @param buildId that it was broken with; another build may make another run of it
      * @param file path of the scenario
+     * @param drawsOf seeds that drew its faults and conditions; empty: it drew them itself
      */
-    record Entry(long seed, String buildId, String file) {}
+    record Entry(long seed, String buildId, String file, List<Long> drawsOf) {
+        Entry {
+            drawsOf = List.copyOf(drawsOf);
+        }
+
+        boolean isOf(SwarmRun run) {
+            return seed == run.seed() && file.equals(run.file()) && drawsOf.equals(run.drawsOf());
+        }
+
+        String line() {
+            String draws = drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","));
+            return seed + "\t" + buildId + "\t" + file + (draws.isEmpty() ? "" : "\t" + draws)
+                    + "\n";
+        }
+    }
 
     /** The one of a store. */
     static Corpus of(Path store) {
@@ -47,32 +64,30 @@ record Corpus(Path path) {
                 throw new IOException(path + " has a line that is no seed, build and file: '" + text
                         + "'; remove the line, or the file");
             }
-            entries.add(new Entry(Long.parseLong(line.group(1)), line.group(2), line.group(3)));
+            List<Long> drawsOf = line.group(4) == null
+                    ? List.of()
+                    : Stream.of(line.group(4).split(",")).map(Long::valueOf).toList();
+            entries.add(new Entry(
+                    Long.parseLong(line.group(1)), line.group(2), line.group(3), drawsOf));
         }
         return entries;
     }
 
-    /** Replaces what it knew of the seeds that came to a verdict. */
+    /**
+     * Replaces what it knew of the runs that came to a verdict. With other draws a seed is another
+     * run.
+     */
     void update(List<SwarmRun> runs, String buildId) throws IOException {
-        TreeSet<String> ran = new TreeSet<>();
-        runs.stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.RAN_OUT)
-                .forEach(run -> ran.add(run.seed() + "\t" + run.file()));
-        List<Entry> entries = new ArrayList<>(read().stream()
-                .filter(entry -> !ran.contains(entry.seed() + "\t" + entry.file()))
-                .toList());
-        runs.stream()
-                .filter(run -> run.verdict() == SwarmRun.Verdict.BROKEN)
-                // With draws of others a seed alone does not make the run again.
-                .filter(run -> run.drawsOf().isEmpty())
-                .forEach(run -> entries.add(new Entry(run.seed(), buildId, run.file())));
-        StringBuilder text = new StringBuilder();
-        entries.forEach(entry -> text.append(entry.seed())
-                .append('\t')
-                .append(entry.buildId())
-                .append('\t')
-                .append(entry.file())
-                .append('\n'));
+        List<Entry> entries = new ArrayList<>(read());
+        for (SwarmRun run : runs) {
+            if (run.verdict() != SwarmRun.Verdict.RAN_OUT) {
+                entries.removeIf(entry -> entry.isOf(run));
+            }
+            if (run.verdict() == SwarmRun.Verdict.BROKEN) {
+                entries.add(new Entry(run.seed(), buildId, run.file(), run.drawsOf()));
+            }
+        }
+        String text = entries.stream().map(Entry::line).collect(Collectors.joining());
         if (!text.isEmpty() || Files.exists(path)) {
             WholeFile.write(path, text);
         }

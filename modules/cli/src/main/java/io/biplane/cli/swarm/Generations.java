@@ -2,13 +2,11 @@ package io.biplane.cli.swarm;
 
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.swarm.Exploration;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -25,12 +23,11 @@ final class Generations {
 
     private final Orders orders;
     private final Leases leases;
-    private final Set<Integer> own;
     /** By file. */
     private final Map<String, Exploration> explorations = new TreeMap<>();
     /** By number; of those that are learnt from only what is needed no more is gone. */
     private final Map<Integer, SwarmRun> ended = new TreeMap<>();
-    /** By number; runs that draw for themselves have none. */
+    /** By number; of runs that were broken before, and of those that are open and have learnt. */
     private final Map<Integer, List<Long>> drawsOf = new TreeMap<>();
     /** Runs that were learnt from. */
     private int learnt;
@@ -38,12 +35,13 @@ final class Generations {
     /**
      * The first two generations are open.
      *
-     * @param own runs that draw for themselves whatever was learnt: so they were broken before
+     * @param kept by number, the draws with which runs were broken before: they have them again,
+     *     whatever is learnt
      */
-    Generations(Orders orders, Leases leases, Set<Integer> own) {
-        this.own = own;
+    Generations(Orders orders, Leases leases, Map<Integer, List<Long>> kept) {
         this.orders = orders;
         this.leases = leases;
+        kept.forEach((number, draws) -> drawsOf.put(number, ifPossible(number, draws)));
         orders.files().forEach(file -> explorations.put(file.file(), new Exploration()));
         leases.open(2 * SIZE);
     }
@@ -63,9 +61,7 @@ final class Generations {
             }
             int from = learnt + SIZE;
             for (int later = from; later < Math.min(from + SIZE, orders.count()); later++) {
-                if (!own.contains(later)) {
-                    drawsOf.put(later, draw(orders.file(later), orders.seed(later)));
-                }
+                drawsOf.computeIfAbsent(later, this::draw);
             }
             leases.open(from + SIZE);
         }
@@ -80,13 +76,18 @@ final class Generations {
         return true;
     }
 
-    private List<Long> draw(ScenarioFile file, long seed) {
-        List<Long> found = explorations.get(file.file()).drawsOf(seed);
+    private List<Long> draw(int number) {
+        Exploration exploration = explorations.get(orders.file(number).file());
+        return ifPossible(number, exploration.drawsOf(orders.seed(number)));
+    }
+
+    private List<Long> ifPossible(int number, List<Long> draws) {
         try {
-            file.swarming(found).scenarios(seed);
-            return found;
+            orders.file(number).swarming(draws).scenarios(orders.seed(number));
+            return draws;
         } catch (InvalidScenario together) {
-            // What each of two runs had need not be possible at once.
+            // What each of two runs had need not be possible at once, or in a file that has
+            // changed.
             return List.of();
         }
     }

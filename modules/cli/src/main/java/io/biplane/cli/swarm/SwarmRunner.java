@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -162,11 +163,14 @@ final class SwarmRunner {
     /**
      * What there is to do.
      *
-     * @param first numbers of runs that were broken last time: they are begun first
+     * @param first by number, the draws of runs that were broken last time: they are begun first
      * @param known runs that an earlier process has made
      */
     private record Plan(
-            Orders orders, ToWorker.Order order, Set<Integer> first, List<SwarmRun> known) {}
+            Orders orders,
+            ToWorker.Order order,
+            Map<Integer, List<Long>> first,
+            List<SwarmRun> known) {}
 
     private Plan plan(List<ScenarioFile> files, SeedList seeds, Corpus corpus) throws IOException {
         Orders orders = new Orders(files, seeds.seeds());
@@ -176,12 +180,12 @@ final class SwarmRunner {
                 ? List.of()
                 : Journal.in(flags.resume().get()).read(order.id());
         Map<String, Integer> numbers = orders.numbers();
-        Set<Integer> first = new TreeSet<>();
+        Map<Integer, List<Long>> first = new TreeMap<>();
         Set<String> otherBuilds = new TreeSet<>();
         for (Corpus.Entry broken : corpus.read()) {
             Integer number = numbers.get(Orders.name(broken.file(), broken.seed()));
-            if (number != null) {
-                first.add(number);
+            if (number != null && (flags.explores() || broken.drawsOf().isEmpty())) {
+                first.putIfAbsent(number, broken.drawsOf());
                 otherBuilds.add(broken.buildId());
             }
         }
@@ -200,7 +204,7 @@ final class SwarmRunner {
             Plan plan, int threads, long until, Cost cost, Consumer<SwarmRun> settle)
             throws InterruptedException {
         Orders orders = plan.orders();
-        Leases leases = new Leases(orders.count(), plan.first());
+        Leases leases = new Leases(orders.count(), plan.first().keySet());
         Generations generations = new Generations(orders, leases, plan.first());
         if (!flags.explores()) {
             leases.open(orders.count());
