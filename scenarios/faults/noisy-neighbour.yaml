@@ -22,6 +22,8 @@ load:
     virtual_cluster: noisy
     clients: 2000
     model: closed
+    # Twice what these nodes can do. Faster ones, as with more cores, would be asked without end.
+    rate: 6000/s
     read_percent: 0
     span_percent: 100
     keys: 100

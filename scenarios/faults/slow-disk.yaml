@@ -4,16 +4,18 @@ description: >-
   Raft needs a majority, so one slow disk among three costs nothing where its node follows. Where it leads, writes wait:
   a leader applies only what is on its own disk. Reads need no disk.
 
+# Three nodes, so that every range has a replica on the slow one, which leads a third of them.
 clusters:
   east:
-    nodes: 5
+    nodes: 3
     version: "24.1"
     storage: heap
     virtual_clusters:
-      main: { ranges: 4 }
+      main: { ranges: 6 }
 
+# So many keys that a read seldom waits for a write of its own.
 load:
-  kv: { workload: kv, clients: 16, rate: 100/s, read_percent: 50 }
+  kv: { workload: kv, clients: 16, rate: 100/s, read_percent: 50, keys: 50000 }
 
 timeline:
   - at: 10s

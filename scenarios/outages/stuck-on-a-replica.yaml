@@ -16,6 +16,8 @@ clusters:
       main: { ranges: 1, settings: { kv.dist_sender.circuit_breakers.mode: liveness range only } }
     replicas:
       main.kv: { nodes: [n3, n4, n5], lease: n3 }
+      # Where everybody reaches it: this range has breakers in both variants.
+      system.liveness: { nodes: [n1, n2, n3, n4, n5], lease: n1 }
 
 load:
   kv: { workload: kv, clients: 20, rate: 80/s, read_percent: 20, keys: 400, timeout: 30s }
