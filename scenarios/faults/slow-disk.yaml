@@ -13,9 +13,9 @@ clusters:
     virtual_clusters:
       main: { ranges: 6 }
 
-# So many keys that a read seldom waits for a write of its own.
+# So many keys and clients that an operation seldom waits behind a slow write, at a latch or at its client.
 load:
-  kv: { workload: kv, clients: 16, rate: 100/s, read_percent: 50, keys: 50000 }
+  kv: { workload: kv, clients: 100, rate: 100/s, read_percent: 50, keys: 50000 }
 
 timeline:
   - at: 10s

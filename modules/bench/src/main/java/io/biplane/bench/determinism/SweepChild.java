@@ -1,5 +1,7 @@
 package io.biplane.bench.determinism;
 
+import java.nio.file.Files;
+import io.biplane.storage.file.FileTrees;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.runner.fingerprint.RunFingerprint;
 
@@ -29,6 +31,8 @@ public final class SweepChild {
     /** Makes all runs of a list, in its order. */
     static void run(List<Job> jobs, SweepLog log, Path scratch)
             throws IOException, InvalidScenario {
+        // A process that was stopped leaves the files of its last run, which would count as ours.
+        FileTrees.deleteInside(Files.createDirectories(scratch));
         int number = 0;
         for (Job job : jobs) {
             Path folder = scratch.resolve(String.valueOf(number++));
