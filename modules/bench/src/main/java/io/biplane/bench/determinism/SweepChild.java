@@ -1,11 +1,11 @@
 package io.biplane.bench.determinism;
 
-import java.nio.file.Files;
-import io.biplane.storage.file.FileTrees;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.storage.file.FileTrees;
 import io.biplane.testbed.runner.fingerprint.RunFingerprint;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -31,7 +31,8 @@ final class SweepTest {
         SweepLog rising = log("rising");
         SweepLog falling = log("falling");
         // Of a run during which an earlier sweep was stopped; it was told as a difference.
-        Files.writeString(Files.createDirectories(folder.resolve("runs/0")).resolve("left.log"), "");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("runs/0")).resolve("left.log"), "");
         SweepChild.run(jobs, rising, folder.resolve("runs"));
         SweepChild.run(
                 List.of(jobs.get(2), jobs.get(1), jobs.get(0)), falling, folder.resolve("runs"));

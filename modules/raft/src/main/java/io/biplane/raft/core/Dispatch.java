@@ -162,7 +162,7 @@ final class Dispatch {
         boolean isProtected =
                 s.config.features().preVote() || s.config.features().checkQuorum();
         if (message instanceof PreVoteRequest || message instanceof VoteRequest) {
-            s.outbox.send(
+            s.outbox.refuse(
                     message instanceof PreVoteRequest
                             ? new PreVoteReply(
                                     s.self, message.from(), s.term, false, s.knownCommitted())
@@ -178,7 +178,7 @@ final class Dispatch {
     }
 
     private void refuse(ReplicaId to, long rejectedIndex) {
-        s.outbox.send(
+        s.outbox.refuse(
                 new AppendRejection(s.self, to, s.term, rejectedIndex, 0, RaftLog.UNKNOWN_TERM));
     }
 

@@ -169,9 +169,11 @@ final class Elections {
     }
 
     void onPreVoteRequest(PreVoteRequest m) {
-        boolean granted = m.term() > s.term && isComplete(m.lastLogIndex(), m.lastLogTerm());
-        s.outbox.send(new PreVoteReply(
-                s.self, m.from(), granted ? m.term() : s.term, granted, s.knownCommitted()));
+        if (m.term() > s.term && isComplete(m.lastLogIndex(), m.lastLogTerm())) {
+            s.outbox.send(new PreVoteReply(s.self, m.from(), m.term(), true, s.knownCommitted()));
+        } else {
+            s.outbox.refuse(new PreVoteReply(s.self, m.from(), s.term, false, s.knownCommitted()));
+        }
     }
 
     void onVoteRequest(VoteRequest m, long nowNanos) {
@@ -181,7 +183,7 @@ final class Elections {
         if (!isFree
                 || !isComplete(m.lastLogIndex(), m.lastLogTerm())
                 || s.log.isSnapshotPending()) {
-            s.outbox.send(new VoteReply(s.self, m.from(), s.term, false, s.knownCommitted()));
+            s.outbox.refuse(new VoteReply(s.self, m.from(), s.term, false, s.knownCommitted()));
             return;
         }
         s.roles.castVote(m.from());

@@ -25,19 +25,22 @@ final class Outbox {
     /** May go now. */
     private ArrayList<RaftMessage> sendable = new ArrayList<>();
     /** Waits for a write not yet taken. */
-    private ArrayList<RaftMessage> held = new ArrayList<>();
+    private final ArrayList<RaftMessage> held = new ArrayList<>();
     /** Writes taken and not reported, oldest first. */
     private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
 
     /** Number of the last write that was handed out, from 1; reports of writes name theirs. */
     private long lastNumber;
+    /** The term that a restart would find. */
+    private long durableTerm;
 
     /** A write under way: where it ends, and what waits for it. */
     private record Outstanding(
             LogWrite write, long lastIndex, long lastTerm, ArrayList<RaftMessage> messages) {}
 
-    Outbox(RaftState state) {
+    Outbox(RaftState state, long durableTerm) {
         this.state = state;
+        this.durableTerm = durableTerm;
     }
 
     boolean isEmpty() {
@@ -64,6 +67,20 @@ final class Outbox {
             outstanding.getLast().messages().add(message);
         } else {
             sendable.add(message);
+        }
+    }
+
+    /**
+     * Sends a refusal, once the term that it tells is durable. A candidate whose disk hangs raises
+     * its term with each timeout and asks nobody for a vote; told that term, the others would give
+     * up each campaign of their own. Source: etcd's {@code raft.send}, which lets all replies to
+     * votes and appends wait for the write.
+     */
+    void refuse(RaftMessage refusal) {
+        if (refusal.term() > durableTerm) {
+            sendAfterWrite(refusal);
+        } else {
+            send(refusal);
         }
     }
 
@@ -107,8 +124,9 @@ final class Outbox {
         state.hardStateDirty = false;
         state.observer.writes(hardState);
         LogWrite write = new LogWrite(++lastNumber, hardState, entries, snapshot);
-        outstanding.add(new Outstanding(write, state.log.lastIndex(), state.log.lastTerm(), held));
-        held = new ArrayList<>();
+        outstanding.add(new Outstanding(
+                write, state.log.lastIndex(), state.log.lastTerm(), new ArrayList<>(held)));
+        held.clear();
         return write;
     }
 
@@ -127,6 +145,7 @@ final class Outbox {
             done.write()
                     .snapshot()
                     .ifPresent(snapshot -> state.log.snapshotStable(snapshot.index()));
+            durableTerm = done.write().hardState().term();
             state.log.stableTo(done.lastIndex(), done.lastTerm());
             state.observer.durable(done.write().hardState(), done.lastIndex(), done.lastTerm());
             for (RaftMessage message : done.messages()) {

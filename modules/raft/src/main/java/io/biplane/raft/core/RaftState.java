@@ -31,7 +31,7 @@ final class RaftState {
     final LeaderSupport support;
     final RaftObserver observer;
 
-    final Outbox outbox = new Outbox(this);
+    final Outbox outbox;
     final Roles roles = new Roles(this);
     final Elections elections = new Elections(this);
     final Replication replication = new Replication(this);
@@ -134,6 +134,7 @@ final class RaftState {
         this.observer = observer;
         HardState hardState = recovered.hardState();
         this.term = hardState.term();
+        this.outbox = new Outbox(this, term);
         this.vote = hardState.vote();
         this.supportedLeader = hardState.supportedLeader();
         this.supportedEpoch = hardState.supportedEpoch();
