@@ -11,7 +11,7 @@
  *
  * <pre>
  * elections          campaign split_vote commit_older_terms restart
- * pre-vote           prevote
+ * pre-vote           prevote prevote_stalled_disk
  * check-quorum       check_quorum forget_leader
  * priority           priority priority_order priority_never
  * replication        conflict replication_lost
