@@ -19,8 +19,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 
-/** Runs all seeds of a test, and keeps one of each kind of failure. */
+/**
+ * Runs all seeds of a test, those that failed before first, and keeps one of each kind of failure.
+ */
 final class Search {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -80,9 +83,11 @@ final class Search {
     /** Runs them; throws when together they show less than the test is there for. */
     void run(ExtensionContext context) {
         startedAt = System.nanoTime();
-        List<TrialResult> results = results(context);
+        List<TrialResult> all = results(context);
         long tookNanos = System.nanoTime() - startedAt;
-        failed = results.stream()
+        List<TrialResult> results =
+                all.stream().filter(one -> isAskedFor(one.seed())).toList();
+        failed = all.stream()
                 .filter(TrialResult::isBroken)
                 .map(one -> new Found(one.seed(), one.kind(), 1, plan.isKnownBug(one)))
                 .toList();
@@ -107,7 +112,7 @@ final class Search {
         if (skipped.size() == results.size()) {
             throw skipped.get(0);
         }
-        if (failed.isEmpty()) {
+        if (results.stream().noneMatch(TrialResult::isBroken)) {
             refuseWhatShowsNothing(results);
         }
     }
@@ -141,23 +146,33 @@ final class Search {
         return new AssertionFailedError(text);
     }
 
-    /** In the order of seeds, however many run at a time. */
+    /** A kept seed may lie beyond: it counts for nothing that the test's seeds are to show. */
+    private boolean isAskedFor(long seed) {
+        return 1 <= seed && seed <= plan.seeds();
+    }
+
+    /** In the order of seeds, however many run at a time and whichever were kept. */
     private List<TrialResult> results(ExtensionContext context) {
-        Trial trial = new Trial(plan, new TestBody(context), claims);
+        TestBody body = new TestBody(context);
         ExecutorService threads =
                 Executors.newFixedThreadPool(plan.folders().jobs(), Search::thread);
         try {
             List<Future<Optional<TrialResult>>> pending = new ArrayList<>();
-            for (long seed = 1; seed <= plan.seeds(); seed++) {
-                long own = seed;
-                pending.add(threads.submit(() -> own > 1 && isBudgetOver()
-                        ? Optional.empty()
-                        : Optional.of(trial.run(own))));
-            }
+            LongStream.concat(
+                            kept.stream().mapToLong(seed -> seed),
+                            LongStream.rangeClosed(1, plan.seeds()))
+                    .distinct()
+                    .forEach(seed -> pending.add(threads.submit(() -> result(seed, body))));
             List<TrialResult> results = new ArrayList<>();
             for (Future<Optional<TrialResult>> one : pending) {
-                one.get().ifPresent(results::add);
+                Optional<TrialResult> result = one.get();
+                result.ifPresent(results::add);
+                result.filter(own -> own.isBroken() && kept.contains(own.seed()))
+                        .ifPresent(own -> context.publishReportEntry(
+                                "biplane.kept",
+                                "seed " + own.seed() + " still fails: " + own.kind()));
             }
+            results.sort(Comparator.comparingLong(TrialResult::seed));
             return results;
         } catch (ExecutionException ended) {
             if (ended.getCause() instanceof Error error) {
@@ -170,6 +185,15 @@ final class Search {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Empty when the budget has ended, which stops neither the first seed nor a kept one. */
+    private Optional<TrialResult> result(long seed, TestBody body) {
+        if (seed > 1 && !kept.contains(seed) && isBudgetOver()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Trial(plan, body, isAskedFor(seed) ? claims : new Claims()).run(seed));
     }
 
     /** Whoever waits for the seeds may be ended by a time-out; they must not outlive it. */

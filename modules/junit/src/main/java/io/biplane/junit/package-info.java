@@ -13,10 +13,10 @@
  * <p>Entry type: {@link io.biplane.junit.BiplaneTest}. What a test is given is in package
  * {@code sim}.
  *
- * <p>A test has these invocations, in this order: the search, which runs all seeds; one for each
- * seed that was kept because it failed once; one for each other kind of failure that the search
- * found. The instance that JUnit makes of a test class is not used: each seed has its own, whose
- * methods are called on the thread that leads the seed's run.
+ * <p>A test has these invocations, in this order: the search, which runs all seeds, kept ones
+ * first; one for each seed that was kept because it failed once; one for each other kind of failure
+ * that the search found. The instance that JUnit makes of a test class is not used: each seed has
+ * its own, whose methods are called on the thread that leads the seed's run.
  *
  * <p>Time is virtual: it passes only while a test calls {@link io.biplane.junit.sim.SimClock#run}
  * or waits for something. The same build, test and seed give the same run, event by event.

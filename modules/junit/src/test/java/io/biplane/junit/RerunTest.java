@@ -3,12 +3,16 @@ package io.biplane.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import io.biplane.junit.sim.Expect;
 import io.biplane.kernel.sim.Simulation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** An IDE runs a node again by its number: it has to be the seed that it was. */
@@ -44,6 +48,56 @@ class RerunTest {
     void a_kept_seed_is_shown_once() {
         List<String> first = brief(Launched.run(Bugs.class, folder));
         assertThat(brief(Launched.run(Bugs.class, folder))).isEqualTo(first);
+    }
+
+    /** One bug with seeds 3 and 7. */
+    static class Watched {
+        static final List<Long> RUN = new ArrayList<>();
+
+        @BiplaneTest(seeds = 4)
+        void test(Simulation simulation) {
+            RUN.add(simulation.seed());
+            simulation.runFor(1);
+            assertThat(simulation.seed() % 4).isNotEqualTo(3);
+        }
+    }
+
+    @Test
+    void kept_seeds_run_before_all_others_and_say_at_once_that_they_still_fail()
+            throws IOException {
+        keep(Watched.class, "7\n2\n");
+        Watched.RUN.clear();
+        Launched launched = Launched.run(Watched.class, folder);
+        assertThat(Watched.RUN).startsWith(7L, 2L, 1L, 3L, 4L);
+        assertThat(launched.entries().get(0)).startsWith("biplane.kept=seed 7 still fails: ");
+        assertThat(launched.entries().get(1)).isEqualTo("biplane.seeds=4 of 4");
+        assertThat(brief(launched))
+                .as("seed 3 shows what seed 7 does")
+                .containsExactly("successful seeds 1 to 4", "failed seed 7", "successful seed 2");
+    }
+
+    /** Only a seed that it does not ask for shows what it is about. */
+    static class Beyond {
+        @BiplaneTest(seeds = 2)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+            Expect.sometimes(simulation.seed() == 7, "seven");
+        }
+    }
+
+    @Test
+    void a_kept_seed_does_not_save_a_search_that_is_vacuous() throws IOException {
+        keep(Beyond.class, "7\n");
+        assertThat(Launched.run(Beyond.class, folder).messages())
+                .singleElement()
+                .asString()
+                .startsWith("vacuous");
+    }
+
+    private void keep(Class<?> tests, String seeds) throws IOException {
+        Path file = folder.resolve("corpus").resolve(tests.getName() + ".test.seeds");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, seeds);
     }
 
     /** Fails in each search, which is every other run. */
