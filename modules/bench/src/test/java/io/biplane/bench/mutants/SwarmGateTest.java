@@ -15,9 +15,8 @@ import java.util.List;
 /**
  * The swarm gate of this project's own build: the four scenarios that look for any bug hold without
  * one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the journal
- * are made, leases move, a node drains, tables are replaced, a version is finalized, and the
- * canaries are found. A number of seeds and no budget, so that a slow machine comes to the same
- * verdict.
+ * are made, leases move, a node drains, a version is finalized, and the canaries are found. A
+ * number of seeds and no budget, so that a slow machine comes to the same verdict.
  *
  * <p>Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
  * replicas of an ended process remembered.

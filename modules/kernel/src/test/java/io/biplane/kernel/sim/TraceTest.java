@@ -1,9 +1,11 @@
 package io.biplane.kernel.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
 
@@ -39,6 +41,14 @@ class TraceTest {
                 heard.add(delivery.message());
             }
         };
+    }
+
+    @Test
+    void when_aFaultIsOfNoListedKind_then_itIsRefused() {
+        Trace trace = new Trace(true);
+        trace.fault(0, "n1", "host.kill", "");
+        assertThatThrownBy(() -> trace.fault(0, "n1", "host.melt", ""))
+                .hasMessageContaining("FaultKinds does not list host.melt");
     }
 
     @Test
