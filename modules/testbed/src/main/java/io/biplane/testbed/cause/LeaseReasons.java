@@ -58,9 +58,63 @@ final class LeaseReasons {
     /** What ended the lease before a gap, and what the gap. */
     List<Cause> end(LeaseGap gap) {
         List<Cause> chain = new ArrayList<>(lost(gap));
+        if (chain.stream().noneMatch(cause -> cause.kind() == Kind.QUORUM)) {
+            withoutQuorum(gap).ifPresent(chain::add);
+        }
         unwritten(gap).ifPresent(chain::add);
         chain.add(takenOver(gap));
         return chain;
+    }
+
+    /** The longest stretch of a gap in which too few of the range's voters had a process. */
+    private Optional<Cause> withoutQuorum(LeaseGap gap) {
+        List<String> voters = troubles.voters().of(gap.range(), gap.fromNanos());
+        List<Trouble> downs = voters.stream()
+                .flatMap(voter -> troubles.facts().withoutProcess(voter, gap.fromNanos(), gap.untilNanos()).stream())
+                .toList();
+        int tooMany = (voters.size() + 1) / 2;
+        return downs.stream()
+                .map(one -> Math.max(one.fromNanos(), gap.fromNanos()))
+                .flatMap(from -> Minority.from(from, downs, tooMany, gap.untilNanos()).stream())
+                .filter(minority -> minority.nanos() >= Reasons.TOLD_NANOS_MIN)
+                .max(Comparator.comparingLong(Minority::nanos))
+                .map(minority -> new Cause(
+                        Kind.QUORUM,
+                        minority.fromNanos(),
+                        "it had no quorum from " + Troubles.seconds(minority.fromNanos())
+                                + (gap.next().isEmpty() && minority.untilNanos() == gap.untilNanos()
+                                        ? " to the end"
+                                        : " to " + Troubles.seconds(minority.untilNanos()))
+                                + ": " + minority.text(voters)));
+    }
+
+    /** A stretch in which too many of the machines that are down at its beginning stay so. */
+    private record Minority(long fromNanos, long untilNanos, List<String> down) {
+        /** Until so many of those that are down at an instant are back that the others suffice. */
+        static Optional<Minority> from(long from, List<Trouble> all, int tooMany, long endNanos) {
+            List<Trouble> down = all.stream()
+                    .filter(one -> one.fromNanos() <= from && from < one.untilNanos())
+                    .sorted(Comparator.comparingLong(Trouble::untilNanos).reversed())
+                    .toList();
+            return down.size() < tooMany
+                    ? Optional.empty()
+                    : Optional.of(new Minority(
+                            from,
+                            Math.min(endNanos, down.get(tooMany - 1).untilNanos()),
+                            down.stream().map(Trouble::host).sorted().toList()));
+        }
+
+        long nanos() {
+            return untilNanos - fromNanos;
+        }
+
+        String text(List<String> voters) {
+            return String.join(", ", down) + (down.size() == 1 ? " was" : " were") + " down, with " + down.size() + " of its " + voters.size() + " replicas";
+        }
+    }
+
+    private Optional<Trouble> down(String host, long atNanos) {
+        return troubles.facts().withoutProcess(host, atNanos, atNanos).stream().findFirst();
     }
 
     /**
@@ -100,8 +154,7 @@ final class LeaseReasons {
 
     private List<Cause> lost(LeaseGap gap) {
         String holder = gap.holder();
-        Optional<Trouble> down = troubles.facts()
-                .condition(holder, gap.fromNanos(), gap.fromNanos(), Kind.PROCESS_DOWN);
+        Optional<Trouble> down = down(holder, gap.fromNanos());
         if (down.isPresent()) {
             return troubles.withStep(
                     new Cause(
@@ -140,9 +193,7 @@ final class LeaseReasons {
         List<Trouble> down = new ArrayList<>();
         for (String node : troubles.nodes()) {
             if (!node.equals(gap.holder())) {
-                troubles.facts()
-                        .condition(node, gap.fromNanos(), gap.fromNanos(), Kind.PROCESS_DOWN)
-                        .ifPresent(down::add);
+                down(node, gap.fromNanos()).ifPresent(down::add);
             }
         }
         down.sort(Comparator.comparingLong(Trouble::fromNanos));

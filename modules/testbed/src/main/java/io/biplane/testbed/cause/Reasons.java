@@ -408,7 +408,7 @@ public final class Reasons {
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
         Optional<Trouble> wrong =
-                troubles.condition(host, step.fromNanos(), step.untilNanos(), preferred);
+                troubles.condition(host, step, preferred);
         if (wrong.isPresent()) {
             Trouble found = wrong.get();
             List<Cause> chain = new ArrayList<>();
@@ -474,7 +474,7 @@ public final class Reasons {
         }
         for (String node : troubles.nodes()) {
             if (!node.equals(step.host())) {
-                troubles.condition(node, step.fromNanos(), step.untilNanos(), Kind.DISK)
+                troubles.condition(node, step, Kind.DISK)
                         .ifPresent(found -> chain.add(new Cause(
                                 found.kind(), found.fromNanos(), node + " " + found.since())));
             }

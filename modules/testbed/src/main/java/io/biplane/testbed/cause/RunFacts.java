@@ -134,6 +134,20 @@ public final class RunFacts {
         return all;
     }
 
+    /** The times within a stretch in which a machine had no process, whatever its SQL servers did. */
+    List<Trouble> withoutProcess(String host, long from, long until) {
+        List<Trouble> all = conditions(host, from, until);
+        all.removeIf(condition -> condition.kind() != Kind.PROCESS_DOWN || isOfServer(condition));
+        return all;
+    }
+
+    /** Whether only a SQL server is missing, of which the machine's replicas notice nothing. */
+    boolean isOfServer(Trouble trouble) {
+        return trouble.kind() == Kind.SERVICE
+                || trouble.kind() == Kind.PROCESS_DOWN
+                        && processEnd(trouble.host(), trouble.fromNanos(), trouble.fromNanos() + 1).isEmpty();
+    }
+
     /** The earliest of a kind. */
     Optional<Trouble> condition(String host, long from, long until, Kind kind) {
         return conditions(host, from, until).stream()

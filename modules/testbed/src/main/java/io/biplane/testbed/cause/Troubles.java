@@ -1,5 +1,6 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.path.Losses;
@@ -23,8 +24,9 @@ import java.util.Set;
  * @param losses what its network lost
  * @param steps what its timeline did
  * @param lanes who had what, and how machines fared
+ * @param voters where its ranges were, by the names that the lanes have
  */
-public record Troubles(RunFacts facts, Losses losses, List<FaultWindow> steps, List<Lane> lanes) {
+public record Troubles(RunFacts facts, Losses losses, List<FaultWindow> steps, List<Lane> lanes, Voters voters) {
     /**
      * A service that is stopped serves its open transactions for so long. Source:
      * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.
@@ -45,6 +47,18 @@ public record Troubles(RunFacts facts, Losses losses, List<FaultWindow> steps, L
      */
     Optional<Trouble> condition(String host, long from, long until, Kind preferred) {
         return first(conditions(host, from, until), preferred);
+    }
+
+    /** The same for whoever waited in a step: those who ask a replica wait for no SQL server. */
+    Optional<Trouble> condition(String host, OperationPath.Step step, Kind preferred) {
+        List<Trouble> all = conditions(host, step.fromNanos(), step.untilNanos());
+        boolean isOfReplica = switch (step.part()) {
+            case EVALUATE, READ, SYNC, QUORUM -> true;
+            case ASK -> nodes().contains(step.host());
+            default -> false;
+        };
+        all.removeIf(condition -> isOfReplica && facts.isOfServer(condition));
+        return first(all, preferred);
     }
 
     /**

@@ -1,5 +1,9 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.base.id.RangeId;
+import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.testbed.cause.Voters;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
@@ -75,6 +79,7 @@ final class VariantRun implements AutoCloseable {
     private final RunRecorder recorder;
     private final MessageRecorder messages;
     private final RunFacts facts;
+    private final Voters voters = new Voters();
     private final Losses losses = new Losses();
     private final PathRecorder paths;
     private final List<Tick> ticks = new ArrayList<>();
@@ -101,6 +106,9 @@ final class VariantRun implements AutoCloseable {
                 (at, host, change) -> {
                     recording.change(at, simulation().nowNanos(), host, change);
                     facts.change(at, host, change);
+                    if (change instanceof KvServerChange.ReplicasChanged changed) {
+                        world.clusters().on(host).ifPresent(cluster -> place(at, cluster, changed.range(), changed.replicas()));
+                    }
                     if (at >= 0) {
                         observer.change(at, host, change);
                     }
@@ -124,6 +132,10 @@ final class VariantRun implements AutoCloseable {
             addresses.put(load.name(), cluster.fullName(world.addressOf(load.virtualCluster())));
         });
         return addresses;
+    }
+
+    private void place(long atNanos, SimCluster cluster, RangeId range, List<ReplicaDescriptor> replicas) {
+        voters.place(atNanos, cluster.fullName(range.toString()), replicas, replica -> cluster.nameOf(replica.node()));
     }
 
     private Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
@@ -197,6 +209,7 @@ final class VariantRun implements AutoCloseable {
         world.forkAfter(zero);
         recorder.startAt(zero);
         messages.startAt(zero);
+        world.clusters().all().forEach(cluster -> cluster.ranges().forEach(range -> place(0, cluster, range.id(), range.replicas())));
         TargetResolver targets = targets();
         follow(zero, targets);
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);
@@ -210,7 +223,7 @@ final class VariantRun implements AutoCloseable {
         boolean interrupted = driven.isCutShort;
         List<Lane> lanes = recording.isKept() ? recorder.lanes(targets::nameOf, ended) : List.of();
         MessageLog kept = messages.log(targets::nameOf, ended);
-        Reasons reasons = new Reasons(new Troubles(facts, losses, faults, lanes), ended);
+        Reasons reasons = new Reasons(new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
         timeline.end();
         if (!interrupted) {
             loads.end(scenario.times().graceNanos());

@@ -60,7 +60,7 @@ class ReasonsTest {
                 true,
                 2 * SECOND,
                 OptionalLong.empty());
-        Troubles troubles = new Troubles(facts, new Losses(), List.of(killed), lanes);
+        Troubles troubles = new Troubles(facts, new Losses(), List.of(killed), lanes, new Voters());
         return new Reasons(troubles, END).of(lookup()).stream().map(Cause::text).toList();
     }
 
@@ -105,7 +105,7 @@ class ReasonsTest {
 
     private List<String> within(OperationPath path, long from, long until, Lane.Segment... held) {
         Troubles troubles = new Troubles(
-                facts, new Losses(), List.of(), List.of(lane(Lane.Kind.LEASE, "main.kv/1", held)));
+                facts, new Losses(), List.of(), List.of(lane(Lane.Kind.LEASE, "main.kv/1", held)), new Voters());
         return new Reasons(troubles, END)
                 .within(path, from * SECOND, until * SECOND).stream()
                         .map(Cause::text)
