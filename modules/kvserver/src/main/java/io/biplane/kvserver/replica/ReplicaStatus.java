@@ -31,13 +31,16 @@ public record ReplicaStatus(
      * @param holdsLease whether the lease names this node and was not given up; says nothing of its
      *     validity
      * @param isQuiesced whether the group sleeps
+     * @param isHandingOver whether it has proposed to hand the lease to another, and does not know
+     *     the outcome
      */
     public record Part(
             long term,
             Optional<NodeId> leader,
             boolean isLeader,
             boolean holdsLease,
-            boolean isQuiesced) {}
+            boolean isQuiesced,
+            boolean isHandingOver) {}
 
     public boolean isLeader() {
         return part.isLeader();

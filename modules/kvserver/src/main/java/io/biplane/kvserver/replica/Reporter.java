@@ -139,6 +139,7 @@ final class Reporter {
         return part.isLeader() != group.core().isLeader()
                 || part.isQuiesced() != group.core().isQuiesced()
                 || part.holdsLease() != leasing.holds()
+                || part.isHandingOver() != leasing.isHandingOver()
                 || !part.leader().equals(group.leaderNode())
                 || sequence(last.lease()) != sequence(leasing.lease())
                 || last.descriptor().isPresent() != group.state().isPresent()
@@ -162,7 +163,8 @@ final class Reporter {
                         group.leaderNode(),
                         group.core().isLeader(),
                         leasing.holds(),
-                        group.core().isQuiesced()));
+                        group.core().isQuiesced(),
+                        leasing.isHandingOver()));
     }
 
     void available(RangeDescriptor descriptor) {

@@ -38,6 +38,10 @@ record Hosted(
         return status.isPresent() && status.get().isLeader();
     }
 
+    boolean isHandingOver() {
+        return status.isPresent() && status.get().part().isHandingOver();
+    }
+
     Optional<RangeDescriptor> descriptor() {
         return status.flatMap(ReplicaStatus::descriptor);
     }

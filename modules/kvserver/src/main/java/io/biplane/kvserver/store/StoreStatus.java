@@ -27,10 +27,12 @@ public record StoreStatus(boolean isDraining, List<ReplicaStatus> replicas) {
         return (int) replicas.stream().filter(ReplicaStatus::isLeader).count();
     }
 
-    /** Ranges whose lease or leadership is here: what a drain has still to move. */
+    /** Ranges whose lease or leadership is here, or on its way: what a drain has still to move. */
     public int remaining() {
         return (int) replicas.stream()
-                .filter(status -> status.holdsLease() || status.isLeader())
+                .filter(status -> status.holdsLease()
+                        || status.isLeader()
+                        || status.part().isHandingOver())
                 .count();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import static io.biplane.kvserver.fixture.KvCluster.MILLIS;
 import static io.biplane.kvserver.fixture.KvCluster.SECONDS;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.network.PacketVerdict;
+import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Leases, leaderships and replicas move, on order and by themselves, under load. */
 class MovesTest {
@@ -88,6 +91,55 @@ class MovesTest {
             assertThat(cluster.status(2).remaining()).isZero();
             assertThat(cluster.status(2).isDraining()).isTrue();
             settle(cluster, counters, KEY);
+        }
+    }
+
+    /**
+     * The lease has just come, and leadership is about to follow it, when the pass begins. Seed 24
+     * of {@code operations/rolling-upgrade} met that.
+     */
+    @Test
+    void when_aDrainMeetsALeaseThatHasJustCome_then_itIsDoneOnlyWhenNothingIsOnItsWay() {
+        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(3).version(24, 1))) {
+            RangeId range = cluster.rangeOf(KEY);
+            cluster.drainPass(1, 5 * SECONDS);
+            cluster.run(5 * SECONDS);
+            for (long lag = MILLIS / 10; lag < 3 * MILLIS; lag += MILLIS / 20) {
+                cluster.order(1, Store.StopDraining.INSTANCE);
+                int holder = cluster.leaseholder(KEY).orElseThrow();
+                int ordered = cluster.changes.size();
+                cluster.order(holder, new Store.TransferLease(range, new NodeId(1)));
+                runUntil(
+                        cluster,
+                        () -> toldByFirst(cluster, ordered).stream()
+                                .anyMatch(KvServerChange.LeaseAcquired.class::isInstance));
+                cluster.run(lag);
+                List<Store.DrainProgress> progress = cluster.drainPass(1, 5 * SECONDS);
+                runUntil(cluster, () -> !progress.isEmpty());
+                int done = cluster.changes.size();
+                cluster.run(2 * SECONDS);
+                assertThat(progress).containsExactly(new Store.DrainProgress(0));
+                assertThat(toldByFirst(cluster, done))
+                        .as("after a pass that began %d ns behind the lease", lag)
+                        .doesNotHaveAnyElementsOfTypes(
+                                KvServerChange.LeaseTransferred.class,
+                                KvServerChange.LeaderElected.class);
+            }
+        }
+    }
+
+    private static List<StateChange> toldByFirst(KvCluster cluster, int from) {
+        return cluster.changes.subList(from, cluster.changes.size()).stream()
+                .filter(seen -> seen.host().equals("n1"))
+                .map(KvCluster.Seen::change)
+                .toList();
+    }
+
+    private static void runUntil(KvCluster cluster, BooleanSupplier isSo) {
+        long untilNanos = cluster.sim.nowNanos() + 6 * SECONDS;
+        while (!isSo.getAsBoolean()) {
+            assertThat(cluster.sim.nowNanos()).isLessThan(untilNanos);
+            cluster.run(MILLIS / 100);
         }
     }
 
