@@ -70,7 +70,11 @@ final class LeaseReasons {
     private Optional<Cause> withoutQuorum(LeaseGap gap) {
         List<String> voters = troubles.voters().of(gap.range(), gap.fromNanos());
         List<Trouble> downs = voters.stream()
-                .flatMap(voter -> troubles.facts().withoutProcess(voter, gap.fromNanos(), gap.untilNanos()).stream())
+                .flatMap(voter ->
+                        troubles
+                                .facts()
+                                .withoutProcess(voter, gap.fromNanos(), gap.untilNanos())
+                                .stream())
                 .toList();
         int tooMany = (voters.size() + 1) / 2;
         return downs.stream()
@@ -109,7 +113,8 @@ final class LeaseReasons {
         }
 
         String text(List<String> voters) {
-            return String.join(", ", down) + (down.size() == 1 ? " was" : " were") + " down, with " + down.size() + " of its " + voters.size() + " replicas";
+            return String.join(", ", down) + (down.size() == 1 ? " was" : " were") + " down, with "
+                    + down.size() + " of its " + voters.size() + " replicas";
         }
     }
 

@@ -407,8 +407,7 @@ public final class Reasons {
         }
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
-        Optional<Trouble> wrong =
-                troubles.condition(host, step, preferred);
+        Optional<Trouble> wrong = troubles.condition(host, step, preferred);
         if (wrong.isPresent()) {
             Trouble found = wrong.get();
             List<Cause> chain = new ArrayList<>();

@@ -134,7 +134,9 @@ public final class RunFacts {
         return all;
     }
 
-    /** The times within a stretch in which a machine had no process, whatever its SQL servers did. */
+    /**
+     * The times within a stretch in which a machine had no process, whatever its SQL servers did.
+     */
     List<Trouble> withoutProcess(String host, long from, long until) {
         List<Trouble> all = conditions(host, from, until);
         all.removeIf(condition -> condition.kind() != Kind.PROCESS_DOWN || isOfServer(condition));
@@ -145,7 +147,8 @@ public final class RunFacts {
     boolean isOfServer(Trouble trouble) {
         return trouble.kind() == Kind.SERVICE
                 || trouble.kind() == Kind.PROCESS_DOWN
-                        && processEnd(trouble.host(), trouble.fromNanos(), trouble.fromNanos() + 1).isEmpty();
+                        && processEnd(trouble.host(), trouble.fromNanos(), trouble.fromNanos() + 1)
+                                .isEmpty();
     }
 
     /** The earliest of a kind. */

@@ -1,8 +1,8 @@
 package io.biplane.testbed.cause;
 
-import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
+import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Subject;
@@ -26,7 +26,8 @@ import java.util.Set;
  * @param lanes who had what, and how machines fared
  * @param voters where its ranges were, by the names that the lanes have
  */
-public record Troubles(RunFacts facts, Losses losses, List<FaultWindow> steps, List<Lane> lanes, Voters voters) {
+public record Troubles(
+        RunFacts facts, Losses losses, List<FaultWindow> steps, List<Lane> lanes, Voters voters) {
     /**
      * A service that is stopped serves its open transactions for so long. Source:
      * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.

@@ -131,8 +131,6 @@ final class ClusterObserver {
             view.sessions++;
         } else if (change instanceof SqlServerChange.SessionClosed) {
             view.sessions--;
-        } else if (change instanceof SqlServerChange.ServerRefused refused) {
-            view.refusal = refused.reason();
         } else if (change instanceof SqlServerChange.VersionFinalized finalized) {
             versions.put(finalized.virtualCluster(), finalized.version());
         }

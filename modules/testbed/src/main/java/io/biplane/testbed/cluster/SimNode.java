@@ -114,8 +114,8 @@ public final class SimNode {
     }
 
     /**
-     * Why the last process, or a virtual cluster's server in it, refused to start; empty when it
-     * did not.
+     * Why the last process refused to start; empty when it did not. It runs without the server of a
+     * virtual cluster that refuses.
      */
     public Optional<String> refusal() {
         String reason = cluster.observer().view(name()).refusal;

@@ -1,12 +1,11 @@
 package io.biplane.testbed.runner;
 
-import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.base.id.RangeId;
-import io.biplane.kvserver.change.KvServerChange;
-import io.biplane.testbed.cause.Voters;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
@@ -18,6 +17,7 @@ import io.biplane.testbed.cause.Explainer;
 import io.biplane.testbed.cause.Reasons;
 import io.biplane.testbed.cause.RunFacts;
 import io.biplane.testbed.cause.Troubles;
+import io.biplane.testbed.cause.Voters;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.SetUpFailed;
 import io.biplane.testbed.cluster.SimCluster;
@@ -107,7 +107,10 @@ final class VariantRun implements AutoCloseable {
                     recording.change(at, simulation().nowNanos(), host, change);
                     facts.change(at, host, change);
                     if (change instanceof KvServerChange.ReplicasChanged changed) {
-                        world.clusters().on(host).ifPresent(cluster -> place(at, cluster, changed.range(), changed.replicas()));
+                        world.clusters()
+                                .on(host)
+                                .ifPresent(cluster ->
+                                        place(at, cluster, changed.range(), changed.replicas()));
                     }
                     if (at >= 0) {
                         observer.change(at, host, change);
@@ -134,8 +137,13 @@ final class VariantRun implements AutoCloseable {
         return addresses;
     }
 
-    private void place(long atNanos, SimCluster cluster, RangeId range, List<ReplicaDescriptor> replicas) {
-        voters.place(atNanos, cluster.fullName(range.toString()), replicas, replica -> cluster.nameOf(replica.node()));
+    private void place(
+            long atNanos, SimCluster cluster, RangeId range, List<ReplicaDescriptor> replicas) {
+        voters.place(
+                atNanos,
+                cluster.fullName(range.toString()),
+                replicas,
+                replica -> cluster.nameOf(replica.node()));
     }
 
     private Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
@@ -209,7 +217,10 @@ final class VariantRun implements AutoCloseable {
         world.forkAfter(zero);
         recorder.startAt(zero);
         messages.startAt(zero);
-        world.clusters().all().forEach(cluster -> cluster.ranges().forEach(range -> place(0, cluster, range.id(), range.replicas())));
+        world.clusters()
+                .all()
+                .forEach(cluster -> cluster.ranges()
+                        .forEach(range -> place(0, cluster, range.id(), range.replicas())));
         TargetResolver targets = targets();
         follow(zero, targets);
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);
@@ -223,7 +234,8 @@ final class VariantRun implements AutoCloseable {
         boolean interrupted = driven.isCutShort;
         List<Lane> lanes = recording.isKept() ? recorder.lanes(targets::nameOf, ended) : List.of();
         MessageLog kept = messages.log(targets::nameOf, ended);
-        Reasons reasons = new Reasons(new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
+        Reasons reasons = new Reasons(
+                new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
         timeline.end();
         if (!interrupted) {
             loads.end(scenario.times().graceNanos());

@@ -105,7 +105,11 @@ class ReasonsTest {
 
     private List<String> within(OperationPath path, long from, long until, Lane.Segment... held) {
         Troubles troubles = new Troubles(
-                facts, new Losses(), List.of(), List.of(lane(Lane.Kind.LEASE, "main.kv/1", held)), new Voters());
+                facts,
+                new Losses(),
+                List.of(),
+                List.of(lane(Lane.Kind.LEASE, "main.kv/1", held)),
+                new Voters());
         return new Reasons(troubles, END)
                 .within(path, from * SECOND, until * SECOND).stream()
                         .map(Cause::text)

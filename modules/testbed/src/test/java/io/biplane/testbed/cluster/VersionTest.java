@@ -114,6 +114,12 @@ class VersionTest {
             SimNode node = test.cluster.node("n3");
             node.restart(TestCluster.V24_2);
             // The node itself may run 24.2 on 24.1, but main at 23.2 is out of its reach there.
+            test.cluster
+                    .simulation()
+                    .trace()
+                    .onStateChange(event -> assertThat(node.refusal())
+                            .as("a step that starts the node looks at any moment")
+                            .isEmpty());
             test.runUntil(node::isReady, 60);
             assertThat(test.changes("version.refused"))
                     .anyMatch(line -> line.startsWith("n3 scope=main reason=preventing SQL server"
