@@ -20,13 +20,14 @@ load:
 
 timeline:
   - { at: 5s, id: first, kill: n1 }
-  - { at: 140s, id: second, kill: n2, for: 20s }
+  # n1 is dead when its liveness record has been over for 75 s, at 86 s at the latest; each store looks once a minute.
+  - { at: 150s, id: second, kill: n2, for: 20s }
 
-horizon: 170s
+horizon: 180s
 
-compare: { timeline.second.at: [140s, 30s] }
+compare: { timeline.second.at: [150s, 30s] }
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during second with at=140s: { kv.unavailable: < 7s }
+  during second with at=150s: { kv.unavailable: < 7s }
   during second with at=30s: { kv.unavailable: at least 15s }
