@@ -186,7 +186,10 @@ public final class SystemClusterSupervisor {
                     if (counted.outcome() == Disk.SyncOutcome.SYNCED) {
                         return next.get();
                     }
-                    services.emit(overDisk(services, "the start of the process cannot be written"));
+                    services.emit(new NodeChange.EndedOverDisk(
+                            services.hostName(),
+                            true,
+                            "the start of the process cannot be written"));
                     services.exit();
                     return Behaviors.same();
                 })
