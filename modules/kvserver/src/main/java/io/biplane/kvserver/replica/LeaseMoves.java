@@ -221,7 +221,7 @@ final class LeaseMoves {
 
     /** Hands the lease to the replica on {@code to}, if it could serve soon. */
     void transfer(NodeId to, Timestamp readSummary) {
-        Optional<String> obstacle = obstacle(to);
+        Optional<String> obstacle = leaseObstacle(to);
         if (obstacle.isEmpty() && !isProposing) {
             group.core().wake(context.nowNanos());
             Optional<Lease> next = leasing.handOver(to, readSummary);
@@ -255,11 +255,20 @@ final class LeaseMoves {
         int own = nodes.indexOf(context.self());
         return IntStream.range(1, nodes.size())
                 .mapToObj(i -> nodes.get((own + i) % nodes.size()))
-                .filter(node -> obstacle(node).isEmpty())
+                .filter(node -> leaseObstacle(node).isEmpty())
                 .findFirst();
     }
 
-    /** Why the replica on {@code to} should not get the lease; a leader also knows who lags. */
+    /** A node that drains may be gone at any moment, and says that it has nothing left. */
+    private Optional<String> leaseObstacle(NodeId to) {
+        return obstacle(to)
+                .or(() -> context.isDraining(to) ? Optional.of(to + " drains") : Optional.empty());
+    }
+
+    /**
+     * Why the replica on {@code to} should get neither lease nor leadership; a leader also knows
+     * who lags.
+     */
     private Optional<String> obstacle(NodeId to) {
         Optional<RangeState> state = group.state();
         Optional<ReplicaDescriptor> target =
@@ -304,9 +313,7 @@ final class LeaseMoves {
         if (!holder.equals(context.self()) && obstacle(holder).isEmpty()) {
             RangeDescriptor descriptor = group.state().orElseThrow().descriptor();
             long replica = Members.on(descriptor, holder).orElseThrow().replicaId();
-            boolean isDraining =
-                    context.node().views().liveness().current().isDraining(context.self());
-            if (isDraining || isCaughtUp(ReplicaId.of(replica), 0)) {
+            if (context.isDraining(context.self()) || isCaughtUp(ReplicaId.of(replica), 0)) {
                 order(holder);
             }
         }

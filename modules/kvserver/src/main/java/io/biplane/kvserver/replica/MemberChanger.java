@@ -204,12 +204,16 @@ final class MemberChanger {
         return false;
     }
 
-    /** A member that will be a voter and holds the log gets the lease; asked again at each look. */
+    /**
+     * A member that will be a voter, holds the log and does not drain gets the lease; asked again
+     * at each look.
+     */
     private void makeWay(RangeDescriptor next) {
         next.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
                 .filter(replica -> isCaughtUp(ReplicaId.of(replica.replicaId())))
                 .map(ReplicaDescriptor::node)
+                .filter(node -> !context.isDraining(node))
                 .findFirst()
                 .ifPresent(host::handOverLease);
     }

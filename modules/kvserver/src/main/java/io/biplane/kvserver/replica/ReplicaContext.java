@@ -52,6 +52,11 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
         return RecordFormat.of(node.views().version().current());
     }
 
+    /** As far as this node has heard. */
+    boolean isDraining(NodeId other) {
+        return node().views().liveness().current().isDraining(other);
+    }
+
     long nowNanos() {
         return node.services().monotonicNanos();
     }

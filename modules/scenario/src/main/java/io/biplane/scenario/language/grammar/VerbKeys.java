@@ -278,7 +278,7 @@ public final class VerbKeys {
             required("to", new Drawable<>(TargetText.TARGET), "Node that shall have it.");
     public static final VerbShape TRANSFER_LEASE = VerbShape.of(
             AdminVerb.TransferLease.FACTS,
-            "Asks a leaseholder to hand its lease to another node.",
+            "Asks a leaseholder to hand its lease to another node, which must not lag or drain.",
             RANGE,
             TO_NODE);
     public static final VerbShape TRANSFER_LEADERSHIP = VerbShape.of(
