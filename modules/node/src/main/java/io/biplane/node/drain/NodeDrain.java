@@ -38,6 +38,11 @@ public record NodeDrain(Step step, long deadlineAtNanos, long remaining) {
         return new NodeDrain(Step.TENANTS, deadlineAtNanos, 0);
     }
 
+    /** Of a node that has drained before: its servers are gone, leases may have come back. */
+    public static NodeDrain again(long deadlineAtNanos) {
+        return new NodeDrain(Step.LEASES, deadlineAtNanos, 1);
+    }
+
     public NodeDrain withDeadline(long newDeadlineAtNanos) {
         return new NodeDrain(step, newDeadlineAtNanos, remaining);
     }

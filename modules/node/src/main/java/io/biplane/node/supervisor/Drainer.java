@@ -35,7 +35,7 @@ final class Drainer {
     private final ActorRef<NodeLiveness.Stored> shown;
     private final ActorRef<Store.DrainProgress> passes;
     private final List<DrainListener> listeners = new ArrayList<>();
-    /** Where the drain stands; empty before it begins, and there is no way back. */
+    /** Where the drain stands; empty before it begins, and never again. */
     private Optional<NodeDrain> drain = Optional.empty();
     /** Whether anybody who asked for the drain wants the process to end with it. */
     private boolean endsProcess;
@@ -62,13 +62,23 @@ final class Drainer {
                 Store.DrainProgress.class, SystemClusterSupervisor.PassOver::new);
     }
 
-    /** Begins, or joins the drain under way with patience of its own. */
+    /**
+     * Begins, or joins the drain under way with patience of its own; after one that is done it
+     * looks at the leases again.
+     */
     void begin(DrainOptions options, DrainListener listener) {
         long deadline = now() + limitNanos(options);
         listeners.add(listener);
         endsProcess |= options.shutdown();
         timers.startSingleTimer(
                 SystemClusterSupervisor.DrainLate.INSTANCE, Duration.ofNanos(deadline - now()));
+        if (drain.filter(NodeDrain::isDone).isPresent()) {
+            // It may have taken leases since, where no other replica could lead.
+            drain = Optional.of(NodeDrain.again(deadline));
+            isMovingLeases = true;
+            moveLeases();
+            return;
+        }
         if (drain.isPresent()) {
             drain = Optional.of(drain.get().withDeadline(deadline));
             // What is under way may wait for a liveness range that is gone; asking again is
