@@ -160,6 +160,7 @@ final class LeaseMoves {
             context.services().emit(new KvServerChange.LeaseExpired(context.range()));
             measureExpiry(last.get());
         }
+        leasing.proposes(next);
         propose(leasing.stamped(next));
     }
 

@@ -32,10 +32,10 @@ final class Leasing {
      */
     private long givenUpSequence;
     /**
-     * To whom the lease with {@link #givenUpSequence} is being handed over; empty if nobody. Reset
-     * by the next lease that is applied, and when the transfer came to nothing.
+     * What this holder has proposed to follow its lease: another node's, or its own of another
+     * kind. Reset by the next lease that is applied, and when a transfer came to nothing.
      */
-    private Optional<NodeId> transferTarget = Optional.empty();
+    private Optional<Lease> successor = Optional.empty();
     /**
      * When to look at the lease again though nothing happens, in the process's monotonic time;
      * {@code Long.MAX_VALUE} if there is no lease or this replica does not lead. Worked out anew by
@@ -80,7 +80,7 @@ final class Leasing {
     }
 
     private boolean maySatisfy(LeaseContext view) {
-        if (!holds()) {
+        if (!holds() || outlivesSuccessor(view)) {
             return false;
         }
         return context.node().settings().plantedBug() == PlantedKvBug.SERVE_EXPIRED_LEASE
@@ -89,7 +89,8 @@ final class Leasing {
 
     /** How the lease stands at this instant; what was given up has expired for its holder. */
     LeaseStatus status() {
-        return LeaseCore.status(effective(), view());
+        LeaseContext view = view();
+        return LeaseCore.status(effective(view), view);
     }
 
     /** What to do about the lease at this instant. */
@@ -98,13 +99,36 @@ final class Leasing {
                 && maySatisfy()) {
             return new LeaseAdvice.Serve(Optional.empty());
         }
-        return LeaseCore.advise(effective(), view());
+        LeaseContext view = view();
+        return LeaseCore.advise(effective(view), view);
     }
 
-    /** The lease as the rules should see it: one of our own that was given up counts as run out. */
-    private Optional<Lease> effective() {
+    /** The holder proposes a lease for itself, which may be of another kind than the one it has. */
+    void proposes(Lease next) {
+        if (successor.isEmpty()
+                && holds()
+                && next.kind() != lease().orElseThrow().kind()) {
+            successor = Optional.of(next);
+        }
+    }
+
+    /**
+     * Others may have applied what this holder has proposed, and take over when that ends, however
+     * long the lease before it would last (docs/decisions/0337).
+     */
+    private boolean outlivesSuccessor(LeaseContext view) {
+        return successor.isPresent() && !isHandingOver() && !LeaseCore.maySatisfy(successor, view);
+    }
+
+    /**
+     * The lease as the rules should see it: one of our own that was given up, or outlives its
+     * successor, counts as run out.
+     */
+    private Optional<Lease> effective(LeaseContext view) {
         Optional<Lease> lease = lease();
-        if (lease.isPresent() && isMine(lease.get()) && isGivenUp(lease.get())) {
+        if (lease.isPresent()
+                && isMine(lease.get())
+                && (isGivenUp(lease.get()) || outlivesSuccessor(view))) {
             Lease held = lease.get();
             return Optional.of(new Lease(
                     held.kind(), held.holder(), held.sequence(), held.start(), Timestamp.ZERO, -1));
@@ -201,11 +225,11 @@ final class Leasing {
     // ---- handing over
 
     boolean isHandingOver() {
-        return transferTarget.isPresent();
+        return successor.isPresent() && !isMine(successor.get());
     }
 
     Optional<NodeId> transferTarget() {
-        return transferTarget;
+        return successor.filter(next -> !isMine(next)).map(Lease::holder);
     }
 
     /**
@@ -222,7 +246,7 @@ final class Leasing {
         if (next.isEmpty()) {
             return next;
         }
-        transferTarget = Optional.of(target);
+        successor = next;
         if (context.node().settings().plantedBug() == PlantedKvBug.SERVE_DURING_TRANSFER) {
             return next;
         }
@@ -240,12 +264,12 @@ final class Leasing {
 
     /** The hand-over came to nothing; the lease stays given up, a new one must be taken. */
     void handOverFailed() {
-        transferTarget = Optional.empty();
+        successor = Optional.empty();
     }
 
     /** A lease was applied. */
     void onLease() {
-        transferTarget = Optional.empty();
+        successor = Optional.empty();
     }
 
     /** A fresh reading for a lease that begins now; an extension keeps its start. */
