@@ -31,10 +31,10 @@ final class StoreSupport implements LeaderSupport {
     }
 
     /**
-     * Whether the range wants leader leases at the active version; otherwise nobody supports
-     * anybody.
+     * Whether the range wants leader leases, by the version and the settings that this node knows.
      */
-    private boolean isWanted() {
+    @Override
+    public boolean isFortificationWanted() {
         return peers.descriptor()
                 .filter(known -> LeaseCore.kindFor(
                                 known,
@@ -48,7 +48,7 @@ final class StoreSupport implements LeaderSupport {
     public long epochSupporting(ReplicaId leader) {
         SupportView view = context.node().views().support().current();
         Optional<NodeId> node = peers.nodeOf(leader);
-        if (node.isEmpty() || !isWanted() || !view.supports(node.get())) {
+        if (node.isEmpty() || !view.supports(node.get())) {
             return 0;
         }
         return view.given().get(node.get()).epoch();

@@ -33,6 +33,14 @@ public interface LeaderSupport {
     long epochSupporting(ReplicaId leader);
 
     /**
+     * Whether this replica gives leaders new promises. Those that it has given do not depend on it:
+     * their leader may serve until the support ends.
+     */
+    default boolean isFortificationWanted() {
+        return true;
+    }
+
+    /**
      * Until when {@code follower}'s store supports this store in {@code epoch}; 0 if it does not.
      */
     long supportedUntilNanos(ReplicaId follower, long epoch);
