@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.LeaseKind;
@@ -31,24 +32,39 @@ final class StoreSupport implements LeaderSupport {
     }
 
     /**
-     * Whether the range wants leader leases, by the version and the settings that this node knows.
+     * Whether the range wants leader leases at the active version; otherwise nobody supports
+     * anybody.
+     */
+    private boolean isWanted() {
+        return peers.descriptor()
+                .filter(known -> LeaseCore.kindFor(known.span(), version()) == LeaseKind.LEADER)
+                .isPresent();
+    }
+
+    private ClusterVersion version() {
+        return context.node().views().version().current();
+    }
+
+    /**
+     * Not where a setting spares the range what its version wants. Nodes hear of a setting at
+     * different times, so followers do not go by it: one that ended a promise over it would let a
+     * second leader be elected, and one that gave none would leave its leader without a lease.
      */
     @Override
-    public boolean isFortificationWanted() {
-        return peers.descriptor()
-                .filter(known -> LeaseCore.kindFor(
-                                known,
-                                context.node().views().version().current(),
+    public boolean asksForPromises() {
+        return !isWanted()
+                || LeaseCore.kindFor(
+                                peers.descriptor().orElseThrow(),
+                                version(),
                                 context.node().views().settings())
-                        == LeaseKind.LEADER)
-                .isPresent();
+                        == LeaseKind.LEADER;
     }
 
     @Override
     public long epochSupporting(ReplicaId leader) {
         SupportView view = context.node().views().support().current();
         Optional<NodeId> node = peers.nodeOf(leader);
-        if (node.isEmpty() || !view.supports(node.get())) {
+        if (node.isEmpty() || !isWanted() || !view.supports(node.get())) {
             return 0;
         }
         return view.given().get(node.get()).epoch();

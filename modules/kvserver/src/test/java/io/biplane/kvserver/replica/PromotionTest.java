@@ -16,10 +16,15 @@ import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.store.RaftEnvelope;
 import io.biplane.kvserver.store.Store;
 import io.biplane.raft.message.RaftMessage;
+import io.biplane.settings.registry.SettingsSnapshot;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -45,6 +50,23 @@ class PromotionTest {
             int holder = cluster.leaseholder(KEY).orElseThrow();
             cluster.finalizeVersion(new ClusterVersion(25, 2));
             deafen(cluster, holder);
+        }
+    }
+
+    /** Were it the range of the settings that waits for them to agree, they never would. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void when_nodesDisagreeOnFortification_then_whoeverLeadsGetsALease(int behindHolder) {
+        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(3).version(25, 2))) {
+            int holder = cluster.leaseholder(KEY).orElseThrow();
+            int other = (holder + behindHolder - 1) % 3 + 1;
+            SettingsSnapshot off = SettingsSnapshot.ofSystem(
+                    new TreeMap<>(Map.of("kv.raft.leader_fortification.fraction_enabled", "0")));
+            cluster.sim.after(0, () -> cluster.refs(other).views().settings().set(off));
+            cluster.host(holder).powerOff();
+            cluster.run(20 * SECONDS);
+            cluster.put(other, KEY, "served");
+            assertThat(cluster.get(other, KEY)).contains("served");
         }
     }
 

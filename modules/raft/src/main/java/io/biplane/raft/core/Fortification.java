@@ -57,7 +57,7 @@ final class Fortification {
     }
 
     private void ask(Progress progress) {
-        if (progress.replica().is(s.self)) {
+        if (progress.replica().is(s.self) || !s.support.asksForPromises()) {
             return;
         }
         s.outbox.send(new Fortify(s.self, progress.replica(), s.term));
@@ -235,7 +235,6 @@ final class Fortification {
         s.replication.followSender(m.from(), nowNanos);
         long epoch = isOn() ? s.support.epochSupporting(m.from()) : 0;
         if (epoch != s.supportedEpoch || !s.supportedLeader.is(m.from())) {
-            epoch = s.support.isFortificationWanted() ? epoch : 0;
             s.supportedLeader = epoch == 0 ? ReplicaId.NONE : m.from();
             s.supportedEpoch = epoch;
             s.hardStateDirty = true;

@@ -33,10 +33,10 @@ public interface LeaderSupport {
     long epochSupporting(ReplicaId leader);
 
     /**
-     * Whether this replica gives leaders new promises. Those that it has given do not depend on it:
-     * their leader may serve until the support ends.
+     * Whether this replica asks for promises while it leads. That is the leader's choice alone: a
+     * follower gives and keeps them whatever it would do as a leader.
      */
-    default boolean isFortificationWanted() {
+    default boolean asksForPromises() {
         return true;
     }
 
