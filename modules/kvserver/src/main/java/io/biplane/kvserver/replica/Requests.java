@@ -305,11 +305,11 @@ final class Requests {
      * granted.
      */
     void resume() {
-        if (group.state().isPresent()) {
-            int count = parked.size();
-            for (int i = 0; i < count; i++) {
-                admit(parked.poll());
-            }
+        if (group.state().isPresent() && !parked.isEmpty()) {
+            // Taken out first: a refusal may wake the group, which comes here again.
+            List<Parked> all = List.copyOf(parked);
+            parked.clear();
+            all.forEach(this::admit);
         }
         evaluateGranted();
     }

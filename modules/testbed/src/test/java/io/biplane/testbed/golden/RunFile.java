@@ -75,11 +75,14 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
         return parsed().get(0);
     }
 
-    /** All variants, with the seed of golden runs. */
+    /** All variants, with the seed of golden runs unless the file names one. */
     List<Scenario> parsed() {
         try {
             return ScenarioFile.parse(name + ".txt", scenarioText(), Overrides.NONE)
-                    .scenarios(SEED);
+                    .scenarios(directives("seed").stream()
+                            .mapToLong(Long::parseLong)
+                            .findFirst()
+                            .orElse(SEED));
         } catch (InvalidScenario mistakes) {
             throw new IllegalStateException(
                     name + ": " + mistakes.problems().get(0).render(), mistakes);
