@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -92,20 +94,30 @@ final class LeaseReasons {
                                 + ": " + minority.text(voters)));
     }
 
-    /** A stretch in which too many of the machines that are down at its beginning stay so. */
-    private record Minority(long fromNanos, long untilNanos, List<String> down) {
-        /** Until so many of those that are down at an instant are back that the others suffice. */
+    /**
+     * A stretch in which too many machines are down at each instant.
+     *
+     * @param isInTurns whether some went down after its beginning, and others came back for them
+     */
+    private record Minority(long fromNanos, long untilNanos, List<String> down, boolean isInTurns) {
+        /** From an instant until so many are back that the others suffice. */
         static Optional<Minority> from(long from, List<Trouble> all, int tooMany, long endNanos) {
             List<Trouble> down = all.stream()
                     .filter(one -> one.fromNanos() <= from && from < one.untilNanos())
                     .sorted(Comparator.comparingLong(Trouble::untilNanos).reversed())
                     .toList();
-            return down.size() < tooMany
-                    ? Optional.empty()
-                    : Optional.of(new Minority(
-                            from,
-                            Math.min(endNanos, down.get(tooMany - 1).untilNanos()),
-                            down.stream().map(Trouble::host).sorted().toList()));
+            if (down.size() < tooMany || from >= endNanos) {
+                return Optional.empty();
+            }
+            long until = Math.min(endNanos, down.get(tooMany - 1).untilNanos());
+            Optional<Minority> next = from(until, all, tooMany, endNanos);
+            Set<String> hosts = new TreeSet<>(next.map(Minority::down).orElse(List.of()));
+            down.forEach(one -> hosts.add(one.host()));
+            return Optional.of(new Minority(
+                    from,
+                    next.map(Minority::untilNanos).orElse(until),
+                    List.copyOf(hosts),
+                    next.isPresent()));
         }
 
         long nanos() {
@@ -113,7 +125,8 @@ final class LeaseReasons {
         }
 
         String text(List<String> voters) {
-            return String.join(", ", down) + (down.size() == 1 ? " was" : " were") + " down, with "
+            return String.join(", ", down) + (down.size() == 1 ? " was" : " were")
+                    + (isInTurns ? " down in turns, with " : " down, with ")
                     + down.size() + " of its " + voters.size() + " replicas";
         }
     }

@@ -33,7 +33,9 @@ public final class RunFacts {
     private final Map<String, String> addresses;
     private final List<Marked> marks = new ArrayList<>();
     /** Why a node ends itself, by machine, until it has. */
-    private final Map<String, String> endings = new TreeMap<>();
+    private final Map<String, Kind> endings = new TreeMap<>();
+    /** The same of those that have, by machine and instant. */
+    private final Map<String, Kind> ended = new TreeMap<>();
 
     /**
      * Nothing was told yet.
@@ -75,9 +77,9 @@ public final class RunFacts {
                     marked.node(),
                     marked.isUp()));
         } else if (change instanceof NodeChange.EndedOverClock) {
-            endings.put(host, " over its clock");
+            endings.put(host, Kind.CLOCK);
         } else if (change instanceof NodeChange.EndedOverDisk) {
-            endings.put(host, " over its disk");
+            endings.put(host, Kind.DISK);
         }
     }
 
@@ -86,8 +88,16 @@ public final class RunFacts {
             case "host.kill" -> down(atNanos, host, "was killed");
             case "host.power_off" -> down(atNanos, host, "lost its power");
             case "host.exit" -> {
-                String over = endings.remove(host);
-                down(atNanos, host, "ended its process" + (over == null ? "" : over));
+                Optional<Kind> over = Optional.ofNullable(endings.remove(host));
+                over.ifPresent(kind -> ended.put(host + " " + atNanos, kind));
+                down(
+                        atNanos,
+                        host,
+                        "ended its process"
+                                + over.map(kind -> kind == Kind.CLOCK
+                                                ? " over its clock"
+                                                : " over its disk")
+                                        .orElse(""));
             }
             case "host.boot" -> end(atNanos, host, "process");
             case "host.pause" -> begin(atNanos, host, "pause", Kind.PAUSE, "stood still");
@@ -123,6 +133,11 @@ public final class RunFacts {
         return Optional.ofNullable(processEnds.get(host))
                 .map(ends -> ends.ceiling(fromNanos))
                 .filter(at -> at < untilNanos);
+    }
+
+    /** Over what a machine's process ended itself at an instant, if it did: its clock or disk. */
+    Optional<Kind> endedOver(String host, long atNanos) {
+        return Optional.ofNullable(ended.get(host + " " + atNanos));
     }
 
     /** What was wrong with a machine's processes at some time of a stretch. */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Answers what was wrong where and when in one run.
@@ -34,6 +36,8 @@ public record Troubles(
      */
     private static final long STOPPING_NANOS_MAX = 11_000_000_000L;
 
+    private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
+
     /** A process that was down has had other leases since; a SQL server renews none. */
     private static final Set<Kind> HINDRANCES = EnumSet.of(Kind.PAUSE, Kind.DISK, Kind.PROCESSOR);
 
@@ -44,7 +48,7 @@ public record Troubles(
 
     /**
      * What was wrong with a machine at some time of a stretch; the preferred kind before others,
-     * then the earliest.
+     * then what stops it before what slows it down, then the earliest.
      */
     Optional<Trouble> condition(String host, long from, long until, Kind preferred) {
         return first(conditions(host, from, until), preferred);
@@ -78,6 +82,8 @@ public record Troubles(
     private static Optional<Trouble> first(List<Trouble> all, Kind preferred) {
         return all.stream()
                 .min(Comparator.comparing((Trouble condition) -> condition.kind() != preferred)
+                        .thenComparing(condition ->
+                                condition.kind() == Kind.DISK || condition.kind() == Kind.PROCESSOR)
                         .thenComparing(Trouble::fromNanos));
     }
 
@@ -188,23 +194,50 @@ public record Troubles(
     // ------------------------------------------------------------------ the timeline
 
     /**
-     * A cause that began with a machine, and the step of the timeline that was in force then and
-     * names it.
+     * A cause that began with a machine, and the step of the timeline that was in force then, names
+     * it, and can do such a thing.
      */
     List<Cause> withStep(Cause cause, String host) {
+        long at = cause.atNanos();
+        Kind kind = cause.kind() == Kind.PROCESS_DOWN
+                ? facts.endedOver(host, at).orElse(Kind.PROCESS_DOWN)
+                : cause.kind();
         List<Cause> chain = new ArrayList<>(List.of(cause));
-        step(host, cause.atNanos(), cause.atNanos())
-                .or(() -> cause.kind() == Kind.SERVICE
-                        ? statement(cause.atNanos())
-                        : Optional.empty())
+        subjects(kind).stream()
+                .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
+                                ? statement(at)
+                                : last(host, at, at, subject::equals))
+                        .stream())
+                .findFirst()
                 .ifPresent(chain::add);
         return chain;
+    }
+
+    /** What a step acts on that brings such a cause about, the likeliest first. */
+    private static List<Subject> subjects(Kind kind) {
+        return switch (kind) {
+            case PROCESS_DOWN, SESSION, QUORUM -> List.of(Subject.NODE);
+            case SERVICE -> List.of(Subject.VIRTUAL_CLUSTER, Subject.NODE);
+            case PAUSE, PROCESSOR -> List.of(Subject.PROCESSOR);
+            case NETWORK -> List.of(Subject.LINK, Subject.NODE, Subject.PROCESSOR);
+            case CLOCK -> List.of(Subject.CLOCK);
+            case DISK -> List.of(Subject.DISK);
+            case LEASE, LEADERSHIP, LATCH, FLOW, BACKLOG, REFUSAL, STEP ->
+                List.of(
+                        Subject.PROCESSOR,
+                        Subject.LINK,
+                        Subject.DISK,
+                        Subject.NODE,
+                        Subject.CLOCK,
+                        Subject.RANGE);
+        };
     }
 
     /** Who stops a service does it by a statement, which names no machine. */
     private Optional<Cause> statement(long stoppedAtNanos) {
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
+                        && STOP_SERVICE.matcher(step.label()).find()
                         && step.fromNanos() <= stoppedAtNanos
                         && step.fromNanos() >= stoppedAtNanos - STOPPING_NANOS_MAX)
                 .max(Comparator.comparingLong(FaultWindow::fromNanos))
@@ -213,21 +246,21 @@ public record Troubles(
 
     /** The last step in force in a stretch that names a machine. */
     Optional<Cause> step(String host, long from, long until) {
+        return last(host, from, until, any -> true);
+    }
+
+    private Optional<Cause> last(String host, long from, long until, Predicate<Subject> subject) {
         return steps.stream()
-                .filter(step ->
-                        isInForce(step, from, until) && words(step.label()).contains(host))
+                .filter(step -> subject.test(step.action().subject())
+                        && isInForce(step, from, until)
+                        && words(step.label()).contains(host))
                 .max(Comparator.comparingLong(FaultWindow::fromNanos))
                 .map(Troubles::cause);
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */
     Optional<Long> clockStep(String host, long from, long until) {
-        return steps.stream()
-                .filter(step -> step.action().subject() == Subject.CLOCK
-                        && isInForce(step, from, until)
-                        && words(step.label()).contains(host))
-                .map(FaultWindow::fromNanos)
-                .max(Comparator.naturalOrder());
+        return last(host, from, until, Subject.CLOCK::equals).map(Cause::atNanos);
     }
 
     private static boolean isInForce(FaultWindow step, long from, long until) {

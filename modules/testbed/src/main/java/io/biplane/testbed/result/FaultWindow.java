@@ -32,8 +32,16 @@ public record FaultWindow(
 
     /** What is acted on. */
     public enum Subject {
-        /** A node, its process, or the way to it. */
+        /** A node or its process. */
         NODE,
+        /** The way between machines. */
+        LINK,
+        /** A machine's disk. */
+        DISK,
+        /** How fast a process works, or whether it does at all. */
+        PROCESSOR,
+        /** A range, whose lease or leadership is to go to a node. */
+        RANGE,
         /** A machine's clock, which is set wrong. */
         CLOCK,
         /** A virtual cluster, by a SQL statement that names no machine. */

@@ -14,6 +14,7 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -88,6 +89,21 @@ public final class Translation {
     private static Subject subject(Verb verb) {
         if (verb instanceof MachineFault.ClockJump || verb instanceof MachineFault.ClockSkew) {
             return Subject.CLOCK;
+        }
+        if (verb instanceof MachineFault) {
+            boolean isOfProcessor = verb instanceof MachineFault.Pause
+                    || verb instanceof MachineFault.StallActor
+                    || verb instanceof MachineFault.LoseCores
+                    || verb instanceof MachineFault.SlowCpu
+                    || verb instanceof MachineFault.HeapPressure;
+            return isOfProcessor ? Subject.PROCESSOR : Subject.DISK;
+        }
+        if (verb instanceof NetworkFault) {
+            return Subject.LINK;
+        }
+        if (verb instanceof AdminVerb.TransferLease
+                || verb instanceof AdminVerb.TransferLeadership) {
+            return Subject.RANGE;
         }
         return verb instanceof AdminVerb.Sql ? Subject.VIRTUAL_CLUSTER : Subject.NODE;
     }
