@@ -22,7 +22,8 @@ public record StatementResult(
         String commandTag,
         Optional<SqlError> error,
         WorkCounters work) {
-    static StatementResult failed(SqlError error, WorkCounters work) {
+    /** A statement that came to nothing but an error. */
+    public static StatementResult failed(SqlError error, WorkCounters work) {
         return new StatementResult(List.of(), List.of(), "", Optional.of(error), work);
     }
 

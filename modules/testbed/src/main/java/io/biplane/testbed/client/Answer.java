@@ -5,7 +5,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
 
-import java.util.List;
 import java.util.Optional;
 
 /** A statement's result, once it is there. */
@@ -27,7 +26,6 @@ final class Answer {
     /** What a statement counts as that nobody answered. */
     static StatementResult none(String sql) {
         SqlError error = SqlError.of(SqlState.CONNECTION_EXCEPTION, "no node answered: " + sql);
-        return new StatementResult(
-                List.of(), List.of(), "", Optional.of(error), new WorkCounters());
+        return StatementResult.failed(error, new WorkCounters());
     }
 }

@@ -167,7 +167,7 @@ public final class SimCluster {
     }
 
     /** What an operator installs on a new machine: it may join whatever version is active. */
-    private ClusterVersion newestBinary() {
+    public ClusterVersion newestBinary() {
         ClusterVersion newest = config.version();
         for (SimNode node : nodes.values()) {
             newest = node.binary().isAtLeast(newest) ? node.binary() : newest;
@@ -352,8 +352,7 @@ public final class SimCluster {
      * Runs one statement as {@code root} on the first node that is up and not draining, else on the
      * first that is up.
      *
-     * @param result told once, as a control event, unless that node's process dies first; not told
-     *     when no node is up
+     * @param result as for {@link SimNode#runSql}; not told when no node is up
      * @return the node asked, empty when none is up
      */
     public Optional<SimNode> runSql(
@@ -363,7 +362,8 @@ public final class SimCluster {
         return chosen;
     }
 
-    private Optional<SimNode> operatorsNode() {
+    /** The node that an administrator would ask now; empty when none is up. */
+    public Optional<SimNode> operatorsNode() {
         Optional<SimNode> chosen = Optional.empty();
         for (SimNode node : nodes.values()) {
             boolean isBetter = chosen.isEmpty() || chosen.get().isDraining() && !node.isDraining();
@@ -378,11 +378,11 @@ public final class SimCluster {
      * Changes a node's standing: {@code DECOMMISSIONING} has its replicas go elsewhere,
      * {@code DECOMMISSIONED} ends its life in the cluster.
      *
-     * @param stored told once, as a control event, unless the process that was asked dies first;
-     *     not told when none is up
+     * @param isStored told once, as a control event: false if the process that was asked ends
+     *     first; not told when none is up
      */
-    public void setMembership(NodeId node, Membership membership, Runnable stored) {
-        operatorsNode().ifPresent(asked -> asked.setMembership(node, membership, stored));
+    public void setMembership(NodeId node, Membership membership, Consumer<Boolean> isStored) {
+        operatorsNode().ifPresent(asked -> asked.setMembership(node, membership, isStored));
     }
 
     /** Who was last known to hold the range's lease. */

@@ -15,8 +15,12 @@ import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
 import io.biplane.node.supervisor.NodeCommand;
 import io.biplane.node.supervisor.SystemClusterSupervisor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,6 +34,8 @@ public final class SimNode {
     private final SimCluster cluster;
     private final NodeConfig config;
     private final Host host;
+    /** Who waits for an answer of the process: what to do for each if it ends first. */
+    private final List<Runnable> unanswered = new ArrayList<>();
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
@@ -200,7 +206,8 @@ public final class SimNode {
     /**
      * Runs one statement as {@code root}, in a session made on this node for it.
      *
-     * @param result told once, as a control event, unless the process dies first
+     * @param result told once, as a control event; of the error 08006 if the process ends first,
+     *     and then the statement may have been carried out or not
      */
     public void runSql(String virtualCluster, String sql, Consumer<StatementResult> result) {
         run(virtualCluster, List.of(sql), true, result);
@@ -226,7 +233,31 @@ public final class SimNode {
                 virtualCluster,
                 statements,
                 hangsUp,
-                answer -> sim.after(0, () -> result.accept(answer)))));
+                await(result, () -> result.accept(connectionLost())))));
+    }
+
+    private StatementResult connectionLost() {
+        return StatementResult.failed(
+                SqlError.of(
+                        SqlState.CONNECTION_FAILURE,
+                        "the process of " + name() + " ended before it answered"),
+                new WorkCounters());
+    }
+
+    /**
+     * Waits for an answer of the process that runs. One of the two is told, as a control event.
+     *
+     * @param gone told if the process ends first
+     * @return where the process leaves its answer
+     */
+    public <T> Consumer<T> await(Consumer<T> answered, Runnable gone) {
+        Runnable own = gone::run; // an identity of its own, whoever else waits alike
+        unanswered.add(own);
+        return answer -> {
+            if (unanswered.remove(own)) {
+                sim.after(0, () -> answered.accept(answer));
+            }
+        };
     }
 
     /**
@@ -240,9 +271,11 @@ public final class SimNode {
                 system.systemActorOf(behavior, name + "-" + sim.nowNanos(), Props.empty()));
     }
 
-    void setMembership(NodeId node, Membership membership, Runnable stored) {
-        process.ifPresent(system -> system.tell(
-                new NodeCommand.SetMembership(node, membership, () -> sim.after(0, stored))));
+    void setMembership(NodeId node, Membership membership, Consumer<Boolean> isStored) {
+        process.ifPresent(system -> {
+            Consumer<Boolean> answer = await(isStored, () -> isStored.accept(false));
+            system.tell(new NodeCommand.SetMembership(node, membership, () -> answer.accept(true)));
+        });
     }
 
     void transferLease(RangeId range, NodeId to) {
@@ -256,6 +289,8 @@ public final class SimNode {
     /** The process is gone, by whatever cause. */
     void processEnded() {
         process = Optional.empty();
+        unanswered.forEach(gone -> sim.after(0, gone));
+        unanswered.clear();
         Optional<DrainListener> waiting = drainListener;
         drainListener = Optional.empty();
         waiting.ifPresent(listener ->

@@ -49,13 +49,22 @@ public final class Intruder {
      *
      * @param virtualCluster in whose name
      * @param victim whose keys are wanted, {@code system} perhaps
-     * @param done told once, as a control event, unless the node's process dies first
+     * @param done told once, as a control event
      */
     public void attack(SimNode from, String virtualCluster, String victim, Consumer<Outcome> done) {
         boolean isAsked = cluster.runSql(
                         "system",
                         "SHOW VIRTUAL CLUSTERS",
-                        result -> attack(from, virtualCluster, victim, listed(result), done))
+                        result -> result.error()
+                                .ifPresentOrElse(
+                                        error -> done.accept(Outcome.failed(
+                                                "nobody said who is who: " + error.message())),
+                                        () -> attack(
+                                                from,
+                                                virtualCluster,
+                                                victim,
+                                                listed(result),
+                                                done)))
                 .isPresent();
         if (!isAsked) {
             done.accept(Outcome.failed("no node is up to say who is who"));
@@ -102,8 +111,10 @@ public final class Intruder {
         from.intrude(
                 HostileClient.create(
                         mission,
-                        result -> cluster.simulation()
-                                .after(0, () -> done.accept(outcome(result, isStopped)))),
+                        from.await(
+                                result -> done.accept(outcome(result, isStopped)),
+                                () -> done.accept(Outcome.failed(
+                                        "the hostile client ended with " + from.name())))),
                 "hostile-client");
     }
 

@@ -6,6 +6,7 @@ import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.PlacedRange;
@@ -20,6 +21,7 @@ import io.biplane.testbed.runner.step.StepEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
 final class AdminVerbs {
@@ -32,10 +34,12 @@ final class AdminVerbs {
     private final World world;
     private final TargetResolver targets;
     private final StepEffects effects;
+    private final Waiting waiting;
     private final HandOvers handOvers = new HandOvers();
 
-    AdminVerbs(World world, TargetResolver targets, StepEffects effects) {
+    AdminVerbs(World world, TargetResolver targets, StepEffects effects, Waiting waiting) {
         this.world = world;
+        this.waiting = waiting;
         this.targets = targets;
         this.effects = effects;
     }
@@ -62,24 +66,43 @@ final class AdminVerbs {
     }
 
     void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {
-        run(
+        runAgainIfLost(
                 finalize.virtualCluster(),
                 "SET CLUSTER SETTING version = '" + finalize.version() + "'",
-                Optional.empty(),
                 firing);
     }
 
     void set(AdminVerb.SetSetting set, Firing firing) {
-        run(
+        runAgainIfLost(
                 set.virtualCluster(),
                 "SET CLUSTER SETTING " + set.setting() + " = '" + set.value().replace("'", "''")
                         + "'",
-                Optional.empty(),
                 firing);
     }
 
     void sql(AdminVerb.Sql sql, Firing firing) {
-        run(sql.virtualCluster(), sql.statement(), sql.rows(), firing);
+        VerbExecutor.Progress progress = firing.progress();
+        run(sql.virtualCluster(), sql.statement(), sql.rows(), firing, lost -> {
+            String unknown = lost.message() + "; the statement may have been carried out";
+            if (sql.rows().isPresent() || sql.refusal().isPresent()) {
+                progress.check(Outcome.UNKNOWN, firing.demand(), unknown);
+            } else {
+                progress.note("step " + firing.step().id() + ": " + unknown);
+            }
+            progress.complete();
+        });
+    }
+
+    /** What is the same when done twice is sent to another node, as soon as one is up. */
+    private void runAgainIfLost(String virtualCluster, String statement, Firing firing) {
+        run(virtualCluster, statement, Optional.empty(), firing, lost -> {
+            firing.progress()
+                    .note("step " + firing.step().id() + ": " + lost.message()
+                            + "; it is sent again");
+            waiting.until(
+                    () -> world.clusters().of(virtualCluster).operatorsNode().isPresent(),
+                    () -> runAgainIfLost(virtualCluster, statement, firing));
+        });
     }
 
     /**
@@ -133,14 +156,20 @@ final class AdminVerbs {
             String virtualCluster,
             String statement,
             Optional<List<List<String>>> rows,
-            Firing firing) {
+            Firing firing,
+            Consumer<SqlError> lost) {
         VerbExecutor.Progress progress = firing.progress();
         Optional<?> asked = world.clusters()
                 .of(virtualCluster)
-                .runSql(world.addressOf(virtualCluster), statement, result -> {
-                    judge(result, rows, firing);
-                    progress.complete();
-                });
+                .runSql(
+                        world.addressOf(virtualCluster),
+                        statement,
+                        result -> result.error()
+                                .filter(error -> error.state() == SqlState.CONNECTION_FAILURE)
+                                .ifPresentOrElse(lost, () -> {
+                                    judge(result, rows, firing);
+                                    progress.complete();
+                                }));
         if (asked.isEmpty()) {
             progress.check(Outcome.BROKEN, firing.demand(), "no node is up to run: " + statement);
             progress.complete();

@@ -164,7 +164,11 @@ final class NodeVerbs {
         inTurn(
                 nodes(firing),
                 0,
-                (node, next) -> boot(node, Optional.empty(), firing, next),
+                (node, next) -> boot(
+                        node,
+                        Optional.of(world.clusters().of(node.name()).newestBinary()),
+                        firing,
+                        next),
                 firing.progress()::complete);
     }
 
@@ -211,12 +215,27 @@ final class NodeVerbs {
     }
 
     private void decommission(SimCluster cluster, NodeId node, Runnable done) {
-        cluster.setMembership(
+        setMembership(
+                cluster,
                 node,
                 Membership.DECOMMISSIONING,
                 () -> waiting.until(
                         () -> cluster.replicas(node) == 0,
-                        () -> cluster.setMembership(node, Membership.DECOMMISSIONED, done)));
+                        () -> setMembership(cluster, node, Membership.DECOMMISSIONED, done)));
+    }
+
+    /** An administrator whose node is gone asks another one, as soon as one is up. */
+    private void setMembership(
+            SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
+        waiting.until(
+                () -> cluster.operatorsNode().isPresent(),
+                () -> cluster.setMembership(node, membership, isStored -> {
+                    if (isStored) {
+                        stored.run();
+                    } else {
+                        setMembership(cluster, node, membership, stored);
+                    }
+                }));
     }
 
     void upgrade(ProcessVerb.UpgradeBinary upgrade, Firing firing) {

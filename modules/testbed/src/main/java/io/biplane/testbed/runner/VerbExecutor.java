@@ -101,7 +101,7 @@ final class VerbExecutor {
         this.guard = new BudgetGuard(world.budget(), world.clusters(), targets::nameOf);
         NodeVerbs nodes = new NodeVerbs(world, waiting);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes));
-        AdminVerbs admin = new AdminVerbs(world, targets, effects);
+        AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(
                 nodes,

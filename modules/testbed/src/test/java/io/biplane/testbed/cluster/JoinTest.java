@@ -49,7 +49,7 @@ class JoinTest {
     void a_joined_node_keeps_its_replicas_when_it_is_restarted_under_another_address() {
         try (TestCluster test = five()) {
             SimNode sixth = join(test);
-            test.cluster.setMembership(new NodeId(2), Membership.DECOMMISSIONING, () -> {});
+            test.cluster.setMembership(new NodeId(2), Membership.DECOMMISSIONING, isStored -> {});
             test.runUntil(() -> replicasOn(test, new NodeId(2)) == 0, 400);
             long replicas = replicasOn(test, SIXTH);
             assertThat(replicas).isGreaterThanOrEqualTo(4);

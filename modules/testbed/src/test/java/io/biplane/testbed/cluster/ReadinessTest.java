@@ -73,7 +73,7 @@ class ReadinessTest {
             test.cluster.setMembership(
                     test.cluster.node("n4").id().orElseThrow(),
                     Membership.DECOMMISSIONING,
-                    () -> {});
+                    isStored -> {});
             test.runFor(6);
             assertThat(test.cluster.status())
                     .extracting(NodeStatus::state)

@@ -18,7 +18,7 @@ class VerbTableTest {
         LastingFaults lasting = new LastingFaults(null, new SelfEnded(null, nodes));
         VerbTable table = new VerbTable(
                 nodes,
-                new AdminVerbs(null, null, null),
+                new AdminVerbs(null, null, null, null),
                 new FaultVerbs(null, lasting, null, null),
                 lasting);
 

@@ -72,7 +72,7 @@ public final class VerbKeys {
 
     public static final VerbShape ADD_NODE = VerbShape.withShorthand(
             ProcessVerb.AddNode.FACTS,
-            "Starts a node on a spare machine (spare_nodes); it joins the cluster.",
+            "Starts a node on a spare machine (spare_nodes), with the newest binary that a node has; it joins the cluster.",
             NODE);
     public static final SchemaKey<Target> MOVED =
             required("node", new Drawable<>(TargetText.TARGET), "Node that moves.");
@@ -252,7 +252,7 @@ public final class VerbKeys {
             "Virtual cluster it connects to: system or an application's.");
     public static final VerbShape SET_SETTING = VerbShape.of(
             AdminVerb.SetSetting.FACTS,
-            "Sets a cluster setting (SET CLUSTER SETTING).",
+            "Sets a cluster setting (SET CLUSTER SETTING). If the node that is asked dies first, another one is.",
             SETTING,
             VALUE,
             SQL_CLUSTER,
@@ -266,7 +266,7 @@ public final class VerbKeys {
             "Rows it has to give, in order, as text; the run fails otherwise.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
-            "Runs a statement in an administrator's own session.",
+            "Runs a statement in an administrator's own session. If its node dies first, it is not sent again: it may have been carried out.",
             STATEMENT,
             SQL_CLUSTER,
             ROWS,
