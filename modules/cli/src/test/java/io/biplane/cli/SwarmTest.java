@@ -548,6 +548,15 @@ class SwarmTest {
         assertThat(run(served, "--seeds", "1", "--gate", "--floor=canary=0"))
                 .as(served.out())
                 .isZero();
+
+        // No other node can take the replicas: the administrator waits to the end, clients do not.
+        Files.writeString(
+                file,
+                head + "  - { at: 500ms, decommission: n3 }\n"
+                        + "  - { at: 2s, pause: n2, for: 100ms }\n");
+        Session leaving = session("d");
+        run(leaving, "--seeds", "1", "--floor=canary=0");
+        assertThat(leaving.out()).containsPattern("served after the last fault +1 of 1");
     }
 
     @Test

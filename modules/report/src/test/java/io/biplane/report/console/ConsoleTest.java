@@ -215,6 +215,7 @@ class ConsoleTest {
                         List.of(read),
                         List.of(all),
                         List.of(new Phase("before", 0, 10 * SECOND, List.of(read))),
+                        List.of(),
                         List.of()),
                 new VariantResult.Findings(
                         checks,

@@ -98,7 +98,12 @@ final class CrowdedRunTest {
                 RunVerdict.PASSED,
                 new VariantResult.Trace(END, "0", 0),
                 new VariantResult.Traffic(
-                        List.of(), List.of(total, total), List.of(), List.of(), List.of()),
+                        List.of(),
+                        List.of(total, total),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()),
                 VariantResult.Findings.NONE,
                 new VariantResult.Course(
                         steps, lanes, series, List.of(), ChangesSeen.NONE, Map.of()),

@@ -155,7 +155,12 @@ final class VariantOutcome {
                 verdict(checks, thresholds, notes, interrupted),
                 trace(simulation, endNanos),
                 new VariantResult.Traffic(
-                        seen.ticks(), operations(), virtualClusters(), phases, outages(endNanos)),
+                        seen.ticks(),
+                        operations(),
+                        virtualClusters(),
+                        phases,
+                        outages(endNanos),
+                        afterFaults(endNanos)),
                 new VariantResult.Findings(
                         checks,
                         thresholds,
@@ -216,6 +221,16 @@ final class VariantOutcome {
             case FAILED -> RawSample.Ending.FAIL;
             case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
         };
+    }
+
+    private List<OperationTotal> afterFaults(long endNanos) {
+        long healed = faults.stream()
+                .filter(fault -> fault.action().isFault())
+                .mapToLong(fault -> fault.endNanos(endNanos))
+                .max()
+                .orElse(0);
+        Samples.Window calm = new Samples.Window(healed, endNanos);
+        return loads.samples().stream().map(samples -> samples.total("", calm)).toList();
     }
 
     private List<Silences.Silence> outages(long endNanos) {

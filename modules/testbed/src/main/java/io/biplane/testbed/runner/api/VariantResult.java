@@ -54,16 +54,19 @@ public record VariantResult(
      *     operation are empty
      * @param phases stretches between the timeline's events, with latencies in each
      * @param outages of each load, load after load
+     * @param afterFaults of each load, what was due when the last fault was over, whatever an
+     *     administrator was still doing
      */
     public record Traffic(
             List<Tick> ticks,
             List<OperationTotal> operations,
             List<OperationTotal> virtualClusters,
             List<Phase> phases,
-            List<Silences.Silence> outages) {
+            List<Silences.Silence> outages,
+            List<OperationTotal> afterFaults) {
         /** Of a run without clients. */
         public static final Traffic NONE =
-                new Traffic(List.of(), List.of(), List.of(), List.of(), List.of());
+                new Traffic(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
         public Traffic {
             ticks = List.copyOf(ticks);
@@ -71,6 +74,7 @@ public record VariantResult(
             virtualClusters = List.copyOf(virtualClusters);
             phases = List.copyOf(phases);
             outages = List.copyOf(outages);
+            afterFaults = List.copyOf(afterFaults);
         }
 
         /**

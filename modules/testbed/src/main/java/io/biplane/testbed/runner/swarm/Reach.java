@@ -3,7 +3,6 @@ package io.biplane.testbed.runner.swarm;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
@@ -147,22 +146,14 @@ public record Reach(
     }
 
     private static Recovery recovery(VariantResult variant) {
-        long end = variant.trace().endedAtNanos();
-        long healed = variant.course().faults().stream()
-                .filter(fault -> fault.action().isFault())
-                .mapToLong((FaultWindow fault) -> fault.endNanos(end))
-                .max()
-                .orElse(0);
-        List<Phase> calm = variant.traffic().phases().stream()
-                .filter(phase -> phase.fromNanos() >= healed)
-                .toList();
-        Map<String, Long> served = new TreeMap<>();
-        calm.forEach(phase -> phase.operations().stream()
+        List<OperationTotal> due = variant.traffic().afterFaults().stream()
                 .filter(total -> total.ok() + total.errors() > 0)
-                .forEach(total -> served.merge(total.load(), total.ok(), Long::sum)));
-        if (served.isEmpty()) {
+                .toList();
+        if (due.isEmpty()) {
             return Recovery.NO_CALM;
         }
-        return served.containsValue(0L) ? Recovery.NOT_SERVED : Recovery.SERVED;
+        return due.stream().anyMatch(total -> total.ok() == 0)
+                ? Recovery.NOT_SERVED
+                : Recovery.SERVED;
     }
 }
