@@ -18,6 +18,9 @@ load:
 timeline:
   - { at: 2s, id: slow, slow_disk: { node: n3, sync: 150ms }, for: 4s }
 
+# No point may hand the lease to the slow node: writes would wait for its disk then, and rightly.
+buggify: none
+
 warmup: 0s
 horizon: 6s
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.cli.Main;
 import io.biplane.testkit.ChildJvm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,36 +24,59 @@ import java.util.List;
  * replicas of an ended process remembered.
  */
 class SwarmGateTest {
+    private static final String FILES = "src/main/resources/";
+
+    @TempDir
+    private Path folder;
+
     @Test
-    void the_scenarios_that_look_for_bugs_find_none(@TempDir Path folder) throws Exception {
+    void the_scenarios_that_look_for_bugs_find_none() throws Exception {
+        assertThat(gate(
+                        "../../scenarios/faults/standard.yaml",
+                        FILES + "dense.yaml",
+                        FILES + "mixed.yaml",
+                        FILES + "records.yaml",
+                        "--seeds=1..7",
+                        "--floor=snapshot_sent=1",
+                        "--floor=log.cut_early=1",
+                        "--floor=journal.snapshot_early=1",
+                        "--floor=lease_transferred=1",
+                        "--floor=drained=1",
+                        "--floor=version_finalized=1"))
+                .contains("HELD  28 of 28 runs");
+        assertThat(folder.resolve("store/latest/summary.html"))
+                .content()
+                .contains("Outages by phase", "<td>during kill</td>");
+    }
+
+    /** What has been wrong of late lay between two mechanisms, each of which held alone. */
+    @Test
+    @Tag("nightly")
+    void faults_amid_an_administrators_work_find_none() throws Exception {
+        assertThat(gate(
+                        FILES + "crossed.yaml",
+                        FILES + "kinds.yaml",
+                        "--seeds=1..200",
+                        "--class-budget=1",
+                        "--floor=lease_transferred=100",
+                        "--floor=drained=20",
+                        "--floor=replicas_changed=20",
+                        "--floor=version_finalized=20"))
+                .contains("HELD  400 of 400 runs");
+    }
+
+    /** What a swarm printed that has ended with 0. */
+    private String gate(String... arguments) throws Exception {
+        List<String> all = new ArrayList<>(
+                List.of("swarm", "--gate", "--repeat=0", "--out=" + folder.resolve("store")));
+        all.addAll(List.of(arguments));
         Path printed = folder.resolve("printed.txt");
-        int code = ChildJvm.of(
-                        Main.class,
-                        List.of("-Xmx2g", "-XX:TieredStopAtLevel=1"),
-                        List.of(
-                                "swarm",
-                                "../../scenarios/faults/standard.yaml",
-                                "src/main/resources/dense.yaml",
-                                "src/main/resources/mixed.yaml",
-                                "src/main/resources/records.yaml",
-                                "--seeds=1..7",
-                                "--gate",
-                                "--floor=snapshot_sent=1",
-                                "--floor=log.cut_early=1",
-                                "--floor=journal.snapshot_early=1",
-                                "--floor=lease_transferred=1",
-                                "--floor=drained=1",
-                                "--floor=version_finalized=1",
-                                "--repeat=0",
-                                "--out=" + folder.resolve("store")))
+        int code = ChildJvm.of(Main.class, List.of("-Xmx2g", "-XX:TieredStopAtLevel=1"), all)
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile())
                 .start()
                 .waitFor();
-        assertThat(Files.readString(printed)).contains("HELD  28 of 28 runs");
-        assertThat(code).isZero();
-        assertThat(folder.resolve("store/latest/summary.html"))
-                .content()
-                .contains("Outages by phase", "<td>during kill</td>");
+        assertThat(code).as(Files.readString(printed)).isZero();
+        return Files.readString(printed);
     }
 }

@@ -49,4 +49,12 @@ public record ReplicaStatus(
     public boolean holdsLease() {
         return part.holdsLease();
     }
+
+    /**
+     * Whether lease or leadership is here, or on its way from here. Who ended its process with a
+     * lease on its way would leave the range waiting for its end.
+     */
+    public boolean isLeftToDrain() {
+        return holdsLease() || isLeader() || part.isHandingOver();
+    }
 }

@@ -48,7 +48,8 @@ final class StoreSupport implements LeaderSupport {
     /**
      * Not where a setting spares the range what its version wants. Nodes hear of a setting at
      * different times, so followers do not go by it: one that ended a promise over it would let a
-     * second leader be elected, and one that gave none would leave its leader without a lease.
+     * second leader be elected, and one that gave none would leave its leader without a lease
+     * (docs/decisions/0338).
      */
     @Override
     public boolean asksForPromises() {

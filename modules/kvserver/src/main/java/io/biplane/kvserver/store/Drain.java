@@ -102,12 +102,8 @@ final class Drain implements StoreQueue {
         pushAtNanos = Long.MAX_VALUE;
     }
 
-    /** Who ended its process with a lease on its way would leave the range waiting for its end. */
     private int remaining() {
-        return (int) replicas.all().stream()
-                .filter(hosted ->
-                        hosted.holdsLease() || hosted.isLeader() || hosted.isHandingOver())
-                .count();
+        return (int) replicas.all().stream().filter(Hosted::isLeftToDrain).count();
     }
 
     /** Orders the next step of every replica that still has something to give. */

@@ -38,8 +38,8 @@ record Hosted(
         return status.isPresent() && status.get().isLeader();
     }
 
-    boolean isHandingOver() {
-        return status.isPresent() && status.get().part().isHandingOver();
+    boolean isLeftToDrain() {
+        return status.isPresent() && status.get().isLeftToDrain();
     }
 
     Optional<RangeDescriptor> descriptor() {

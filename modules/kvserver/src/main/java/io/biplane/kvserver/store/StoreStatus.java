@@ -29,10 +29,6 @@ public record StoreStatus(boolean isDraining, List<ReplicaStatus> replicas) {
 
     /** Ranges whose lease or leadership is here, or on its way: what a drain has still to move. */
     public int remaining() {
-        return (int) replicas.stream()
-                .filter(status -> status.holdsLease()
-                        || status.isLeader()
-                        || status.part().isHandingOver())
-                .count();
+        return (int) replicas.stream().filter(ReplicaStatus::isLeftToDrain).count();
     }
 }
