@@ -42,8 +42,12 @@ public final class Reasons {
 
     /** Reasons in one run. */
     public Reasons(Troubles troubles, long endNanos) {
+        this(troubles, new LeaseReasons(troubles, endNanos));
+    }
+
+    private Reasons(Troubles troubles, LeaseReasons leases) {
         this.troubles = troubles;
-        this.leases = new LeaseReasons(troubles, endNanos);
+        this.leases = leases;
     }
 
     /** Why an operation took as long as it did; empty when it was not slow or nothing is known. */
@@ -53,6 +57,11 @@ public final class Reasons {
 
     /** Why an operation waited in a stretch: what was over before, or came later, is no reason. */
     List<Cause> within(OperationPath whole, long from, long until) {
+        return new Reasons(troubles.seenBy(whole.operation().load()), leases)
+                .chain(whole, from, until);
+    }
+
+    private List<Cause> chain(OperationPath whole, long from, long until) {
         long due = Math.max(from, whole.operation().dueAtNanos());
         long done = Math.min(until, whole.operation().doneAtNanos());
         OperationPath path = cut(whole, due, done);

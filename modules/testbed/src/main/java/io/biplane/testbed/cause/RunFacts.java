@@ -26,7 +26,8 @@ public final class RunFacts {
     /** By machine; asked at each stage of each path that is read. */
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
     /** By machine and topic. */
-    private final Map<String, Trouble> open = new TreeMap<>();
+    /** By machine and topic, and for SQL servers their virtual cluster. */
+    private final TreeMap<String, Trouble> open = new TreeMap<>();
 
     private final List<Told> told = new ArrayList<>();
 
@@ -57,17 +58,11 @@ public final class RunFacts {
         if (change instanceof TestbedChange.FaultHappened fault) {
             onFault(atNanos, host, fault.fault());
         } else if (change instanceof SqlServerChange.TenantCrashed crashed) {
-            begin(
-                    atNanos,
-                    host,
-                    "server",
-                    Kind.PROCESS_DOWN,
-                    "lost its SQL server of " + crashed.name());
+            miss(atNanos, host, crashed.name(), Kind.PROCESS_DOWN, "lost its SQL server of ");
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
-            begin(atNanos, host, "service", Kind.SERVICE, "ran no SQL server of " + stopped.name());
-        } else if (change instanceof SqlServerChange.TenantStarted) {
-            end(atNanos, host, "server");
-            end(atNanos, host, "service");
+            miss(atNanos, host, stopped.name(), Kind.SERVICE, "ran no SQL server of ");
+        } else if (change instanceof SqlServerChange.TenantStarted started) {
+            end(atNanos, host + " server " + started.name() + " ");
         } else if (change instanceof KvServerChange.EpochBumped bumped) {
             told.add(new Told(atNanos, host, bumped));
         } else if (change instanceof TestbedChange.BackendMarked marked) {
@@ -99,9 +94,9 @@ public final class RunFacts {
                                                 : " over its disk")
                                         .orElse(""));
             }
-            case "host.boot" -> end(atNanos, host, "process");
+            case "host.boot" -> end(atNanos, host + " process");
             case "host.pause" -> begin(atNanos, host, "pause", Kind.PAUSE, "stood still");
-            case "host.resume" -> end(atNanos, host, "pause");
+            case "host.resume" -> end(atNanos, host + " pause");
             default -> {
                 // Disks and processors have lanes, and what the network loses is told by itself.
             }
@@ -109,9 +104,9 @@ public final class RunFacts {
     }
 
     private void down(long atNanos, String host, String text) {
-        end(atNanos, host, "pause");
-        end(atNanos, host, "server");
-        end(atNanos, host, "service");
+        if (!open.containsKey(host + " process")) {
+            end(atNanos, host + " ");
+        }
         begin(atNanos, host, "process", Kind.PROCESS_DOWN, text);
         processEnds.computeIfAbsent(host, first -> new TreeSet<>()).add(atNanos);
     }
@@ -121,11 +116,29 @@ public final class RunFacts {
                 host + " " + topic, new Trouble(kind, host, text, atNanos, Long.MAX_VALUE));
     }
 
-    private void end(long atNanos, String host, String topic) {
-        Trouble over = open.remove(host + " " + topic);
-        if (over != null) {
-            past.add(new Trouble(over.kind(), over.host(), over.text(), over.fromNanos(), atNanos));
-        }
+    /** A virtual cluster's SQL server is missing from then on. */
+    private void miss(long atNanos, String host, String name, Kind kind, String text) {
+        open.putIfAbsent(
+                host + " server " + name + " " + kind,
+                new Trouble(
+                        kind,
+                        host,
+                        text + name,
+                        atNanos,
+                        Long.MAX_VALUE,
+                        SimClusters.beside(host, name)));
+    }
+
+    /** Ends all that is open under a key that begins so. */
+    private void end(long atNanos, String key) {
+        Map<String, Trouble> over = open.subMap(key, key + Character.MAX_VALUE);
+        over.values().forEach(trouble -> past.add(trouble.until(atNanos)));
+        over.clear();
+    }
+
+    /** Whether a load's clients can feel it: not the SQL servers of other virtual clusters. */
+    boolean concerns(String load, Trouble trouble) {
+        return !trouble.isOfServer() || trouble.server().equals(addresses.get(load));
     }
 
     /** The first end of a machine's process from one instant on and before another. */
@@ -154,16 +167,8 @@ public final class RunFacts {
      */
     List<Trouble> withoutProcess(String host, long from, long until) {
         List<Trouble> all = conditions(host, from, until);
-        all.removeIf(condition -> condition.kind() != Kind.PROCESS_DOWN || isOfServer(condition));
+        all.removeIf(condition -> condition.kind() != Kind.PROCESS_DOWN || condition.isOfServer());
         return all;
-    }
-
-    /** Whether only a SQL server is missing, of which the machine's replicas notice nothing. */
-    boolean isOfServer(Trouble trouble) {
-        return trouble.kind() == Kind.SERVICE
-                || trouble.kind() == Kind.PROCESS_DOWN
-                        && processEnd(trouble.host(), trouble.fromNanos(), trouble.fromNanos() + 1)
-                                .isEmpty();
     }
 
     /** The earliest of a kind. */

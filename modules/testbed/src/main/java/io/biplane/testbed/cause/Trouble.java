@@ -7,8 +7,23 @@ import io.biplane.testbed.detail.Cause;
  *
  * @param text what, behind the machine's name: {@code was killed}
  * @param untilNanos {@link Long#MAX_VALUE} while it lasts
+ * @param server the virtual cluster whose SQL server alone is missing; empty if it is the machine's
  */
-record Trouble(Cause.Kind kind, String host, String text, long fromNanos, long untilNanos) {
+record Trouble(
+        Cause.Kind kind, String host, String text, long fromNanos, long untilNanos, String server) {
+    Trouble(Cause.Kind kind, String host, String text, long fromNanos, long untilNanos) {
+        this(kind, host, text, fromNanos, untilNanos, "");
+    }
+
+    /** Whether only a SQL server is missing, of which the machine's replicas notice nothing. */
+    boolean isOfServer() {
+        return !server.isEmpty();
+    }
+
+    Trouble until(long endNanos) {
+        return new Trouble(kind, host, text, fromNanos, endNanos, server);
+    }
+
     /** Since when, behind the machine's name: {@code was killed at 4.0 s}. */
     String since() {
         return kind == Cause.Kind.PROCESS_DOWN

@@ -27,9 +27,15 @@ import java.util.regex.Pattern;
  * @param steps what its timeline did
  * @param lanes who had what, and how machines fared
  * @param voters where its ranges were, by the names that the lanes have
+ * @param load whose clients ask; empty: what is wrong for anybody counts
  */
 public record Troubles(
-        RunFacts facts, Losses losses, List<FaultWindow> steps, List<Lane> lanes, Voters voters) {
+        RunFacts facts,
+        Losses losses,
+        List<FaultWindow> steps,
+        List<Lane> lanes,
+        Voters voters,
+        Optional<String> load) {
     /**
      * A service that is stopped serves its open transactions for so long. Source:
      * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.
@@ -44,6 +50,20 @@ public record Troubles(
     public Troubles {
         steps = List.copyOf(steps);
         lanes = List.copyOf(lanes);
+    }
+
+    /** Whoever asks. */
+    public Troubles(
+            RunFacts facts,
+            Losses losses,
+            List<FaultWindow> steps,
+            List<Lane> lanes,
+            Voters voters) {
+        this(facts, losses, steps, lanes, voters, Optional.empty());
+    }
+
+    Troubles seenBy(String asking) {
+        return new Troubles(facts, losses, steps, lanes, voters, Optional.of(asking));
     }
 
     /**
@@ -62,7 +82,7 @@ public record Troubles(
             case ASK -> nodes().contains(step.host());
             default -> false;
         };
-        all.removeIf(condition -> isOfReplica && facts.isOfServer(condition));
+        all.removeIf(condition -> isOfReplica && condition.isOfServer());
         return first(all, preferred);
     }
 
@@ -89,6 +109,7 @@ public record Troubles(
 
     private List<Trouble> conditions(String host, long from, long until) {
         List<Trouble> all = new ArrayList<>(facts.conditions(host, from, until));
+        load.ifPresent(asking -> all.removeIf(condition -> !facts.concerns(asking, condition)));
         for (Lane lane : lanes) {
             if (lane.subject().equals(host)) {
                 lane.segments().stream()
