@@ -663,7 +663,7 @@ class SwarmTest {
         long[] now = {0};
         Session slow = session("b").with(() -> now[0] += 1_000_000_000L);
         assertThat(run(slow, "--seeds", "1", "--seed-budget", "3s")).isEqualTo(3);
-        assertThat(slow.out()).contains("ran out  small seed 1");
+        assertThat(slow.out()).contains("ran out  small seed 1", "1 of 1 runs, 1 ran out");
 
         // It counts for none of the floors that a gate has when nobody names any.
         assertThat(run(slow, "--seeds", "1", "--seed-budget", "3s", "--gate")).isEqualTo(3);

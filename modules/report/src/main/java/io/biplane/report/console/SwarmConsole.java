@@ -10,6 +10,7 @@ import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -175,7 +176,13 @@ public final class SwarmConsole {
     public void end(String verdict, Swarm swarm, Optional<String> report, String speed) {
         line("");
         String word = verdict.equals("HELD") ? verdict : options.style().bad(verdict);
-        line("  " + word + "  " + swarm.runs().size() + " of " + swarm.wanted() + " runs");
+        // The word is the swarm's; alone it would read as that of each run.
+        String others = Arrays.stream(SwarmRun.Verdict.values())
+                .filter(each ->
+                        each != SwarmRun.Verdict.HELD && swarm.share(each).count() > 0)
+                .map(each -> ", " + swarm.share(each).count() + " " + word(each))
+                .collect(Collectors.joining());
+        line("  " + word + "  " + swarm.runs().size() + " of " + swarm.wanted() + " runs" + others);
         line("  speed   " + speed);
         report.ifPresent(path -> line("  report  " + options.style().plain(path)));
         swarm.failures().values().stream().findFirst().ifPresent(runs -> {
