@@ -24,6 +24,8 @@ public final class AddressBook {
     private final TreeMap<NodeId, NodeDescriptor> descriptors = new TreeMap<>();
     /** Who runs at an address: of those that say so, the one whose process began last. */
     private final TreeMap<String, NodeId> byAddress = new TreeMap<>();
+    /** Everybody who has ever said that it runs at an address. */
+    private final TreeMap<String, TreeSet<NodeId>> everAt = new TreeMap<>();
     /** Nodes that have left the cluster for good. */
     private final TreeSet<NodeId> gone = new TreeSet<>();
 
@@ -72,6 +74,7 @@ public final class AddressBook {
             return false;
         }
         descriptors.put(descriptor.id(), descriptor);
+        everAt.computeIfAbsent(descriptor.address(), first -> new TreeSet<>()).add(descriptor.id());
         refresh();
         listeners.forEach(listener -> listener.accept(descriptor));
         return true;
@@ -150,6 +153,17 @@ public final class AddressBook {
     /** Who runs at an address, as far as known. */
     public Optional<NodeId> nodeAt(String address) {
         return Optional.ofNullable(byAddress.get(address));
+    }
+
+    /**
+     * Who ran at an address and does so no more, in order. That a node has moved, or was replaced,
+     * may be heard before the connection with its old machine ends: what was sent to it there is
+     * still waited for then.
+     */
+    public List<NodeId> formerNodesAt(String address) {
+        return everAt.getOrDefault(address, new TreeSet<>()).stream()
+                .filter(node -> !node.equals(byAddress.get(address)))
+                .toList();
     }
 
     /**

@@ -192,6 +192,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     .nodeAt(gone.peer().host())
                     .ifPresent(node -> core.onPeerLost(
                             node, gone.peer().mayLive(), services.monotonicNanos()));
+            setup.nodes()
+                    .formerNodesAt(gone.peer().host())
+                    .forEach(node -> core.onOldAddressLost(node, services.monotonicNanos()));
         }
         return carryOut();
     }

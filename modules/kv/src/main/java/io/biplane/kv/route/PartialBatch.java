@@ -116,6 +116,14 @@ final class PartialBatch {
         order.addAll(nodes);
     }
 
+    /** Ends the round with some nodes that are not known to have a replica, others each round. */
+    void alsoAsk(List<NodeId> members, int count) {
+        List<NodeId> others = members.stream().filter(node -> !range.isOn(node)).toList();
+        for (int i = 0; i < Math.min(count, others.size()); i++) {
+            order.add(others.get((failedRounds * count + i) % others.size()));
+        }
+    }
+
     /** The next replica to ask in this round; empty when it is over. */
     Optional<NodeId> next() {
         for (NodeId node : order) {
@@ -140,6 +148,10 @@ final class PartialBatch {
 
     void askingToProxy(NodeId node) {
         proxies.add(node);
+    }
+
+    int failedRounds() {
+        return failedRounds;
     }
 
     int failRound() {

@@ -4,6 +4,7 @@ import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kv.address.AddressBook;
@@ -46,6 +47,16 @@ final class PartialBatchSender {
     /** From here on a replica passes on what its sender cannot bring to the leaseholder. */
     private static final ClusterVersion PROXIES = new ClusterVersion(24, 1);
 
+    /**
+     * Nothing says where the meta range is but its replicas, and all that are known may have left
+     * it. After so many rounds in vain, so many other nodes are asked in each. Our choice
+     * (docs/decisions/0339).
+     */
+    private static final int SEARCH_AFTER_ROUNDS = 3;
+
+    private static final int SEARCHED_NODES = 5;
+
+    private final RangeId metaRange;
     private final KvConfig.RoutingTimings timings;
     private final RangeCache cache;
     private final SimRandom random;
@@ -68,6 +79,7 @@ final class PartialBatchSender {
             SimRandom random,
             PeerHealth peers,
             List<RouterOutput> outputs) {
+        this.metaRange = setup.metaRange().id();
         this.timings = setup.config().routing();
         this.cache = cache;
         this.random = random;
@@ -105,6 +117,10 @@ final class PartialBatchSender {
                 knownLeaseholder(partial)
                         .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN)),
                 peers);
+        if (partial.failedRounds() >= SEARCH_AFTER_ROUNDS
+                && partial.range().id().equals(metaRange)) {
+            partial.alsoAsk(nodes.members(), SEARCHED_NODES);
+        }
         askNext(partial, nowNanos);
     }
 
@@ -382,6 +398,11 @@ final class PartialBatchSender {
      */
     void connectionGone(NodeId node, long nowNanos) {
         peers.silent(node, nowNanos);
+        giveUpAll(node, nowNanos);
+    }
+
+    /** Nothing that is under way to the node is waited for any more. */
+    void giveUpAll(NodeId node, long nowNanos) {
         for (Attempts.Attempt attempt : attempts.to(node)) {
             giveUp(attempt, nowNanos);
         }

@@ -469,4 +469,10 @@ final class RouterCore {
         }
         refreshDoubtful(nowNanos);
     }
+
+    /** The connection with a machine is over that a node has left; it may be well elsewhere. */
+    void onOldAddressLost(NodeId node, long nowNanos) {
+        partials.giveUpAll(node, nowNanos);
+        refreshDoubtful(nowNanos);
+    }
 }

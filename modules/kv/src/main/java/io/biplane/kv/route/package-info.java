@@ -25,7 +25,7 @@
  * leaseholder makes them take effect once.
  *
  * <p>Left out: transactions over ranges; gossip (the meta range's location is given at start and
- * refreshed by answers).
+ * refreshed by answers, and searched for when its known replicas fail: docs/decisions/0339).
  *
  * <p>Sources: CockroachDB {@code kvclient/kvcoord/dist_sender.go}, {@code rangecache};
  * docs/reference/operations.md §7.

@@ -19,6 +19,7 @@ import io.biplane.kv.change.KvChange;
 import io.biplane.kv.server.KvServerProtocol.Forwarded;
 import io.biplane.kv.server.KvServerProtocol.Route;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -122,14 +123,15 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
-        Optional<NodeId> lost = nodes.nodeAt(gone.peer().host());
+        List<NodeId> lost = new ArrayList<>(nodes.formerNodesAt(gone.peer().host()));
+        nodes.nodeAt(gone.peer().host()).ifPresent(lost::add);
         List<Long> ids = underWay.entrySet().stream()
-                .filter(each -> lost.equals(Optional.of(each.getValue().to())))
+                .filter(each -> lost.contains(each.getValue().to()))
                 .map(java.util.Map.Entry::getKey)
                 .toList();
         for (long id : ids) {
             BatchReply unknown = new BatchReply.Ambiguous(
-                    "the connection with " + lost.get() + " broke before it answered");
+                    "the connection with " + underWay.get(id).to() + " broke before it answered");
             answer(underWay.remove(id).request(), BatchAnswer.of(id, unknown));
         }
         return this;

@@ -297,6 +297,11 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         String service = gone.peer().service();
         Optional<NodeId> node = setup.nodes().nodeAt(gone.peer().host());
         boolean concernsFlows = service.isEmpty() || service.equals(setup.service());
+        if (concernsFlows) {
+            for (NodeId former : setup.nodes().formerNodesAt(gone.peer().host())) {
+                giveUp(former, "connection to " + former + " reset by peer");
+            }
+        }
         if (concernsFlows && node.isPresent()) {
             setup.registry().peers().lost(node.get());
             giveUp(node.get(), "connection to " + node.get() + " reset by peer");
