@@ -77,20 +77,23 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     /**
-     * Of a node that says that its drain is done: it serves and leads no range, and nobody gives it
-     * a lease while it is drained. It may take one itself: when nobody else of a range is left that
-     * could lead, a drained node does. Source: CockroachDB {@code requestLeaseLocked}, which lets a
-     * draining store take a lease when it leads.
+     * Of a node that says that its drain is done: it serves and leads no range that has another
+     * voter, and nobody gives it a lease while it is drained. It may take one itself: when nobody
+     * else of a range is left that could lead, a drained node does. Source: CockroachDB
+     * {@code requestLeaseLocked}, which lets a draining store take a lease when it leads.
      */
     public void drained(NodeId node) {
         drained.add(node);
         for (Map.Entry<RangeId, RangeWatch> entry : ranges.entrySet()) {
+            ServingProbe probe = entry.getValue().probes.get(node);
+            if (probe == null || probe.isOnlyVoter()) {
+                continue;
+            }
             if (serves(entry.getKey(), node)) {
                 throw new InvariantViolation(
                         node + " has drained, and would serve " + entry.getKey());
             }
-            ServingProbe probe = entry.getValue().probes.get(node);
-            if (probe != null && probe.leads()) {
+            if (probe.leads()) {
                 throw new InvariantViolation(node + " has drained, and leads " + entry.getKey());
             }
         }

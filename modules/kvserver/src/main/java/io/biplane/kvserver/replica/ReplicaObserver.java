@@ -66,6 +66,11 @@ public interface ReplicaObserver {
             return false;
         }
 
+        /** Whether its range has no other voter, as far as it knows. */
+        default boolean isOnlyVoter() {
+            return false;
+        }
+
         /** Whether no promise to a fortified leader keeps it from electing another one now. */
         default boolean isFreeToVote() {
             return false;
