@@ -18,7 +18,6 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Finds the nodes a target means at the moment it is asked. */
 final class TargetResolver {
@@ -255,6 +255,7 @@ final class TargetResolver {
                                 .isEmpty())
                         .filter(node ->
                                 cluster.leader(range.id()).filter(node::equals).isEmpty())
+                        .filter(node -> cluster.nodeOf(node).isPresent())
                         .filter(node -> !named.contains(cluster.nameOf(node)))
                         .sorted()
                         .findFirst()
@@ -318,15 +319,14 @@ final class TargetResolver {
     /** As few voters as break the quorum of the liveness range, its leaseholder first. */
     private static List<String> livenessQuorum(SimCluster cluster) {
         RangeDescriptor range = cluster.livenessRange();
-        List<String> voters = new ArrayList<>();
-        cluster.leaseholder(range.id()).ifPresent(node -> voters.add(cluster.nameOf(node)));
-        for (ReplicaDescriptor replica : range.replicas()) {
-            String name = cluster.nameOf(replica.node());
-            if (!voters.contains(name)) {
-                voters.add(name);
-            }
-        }
-        return voters.subList(0, (range.replicas().size() + 1) / 2);
+        return Stream.concat(
+                        cluster.leaseholder(range.id()).stream(),
+                        range.replicas().stream().map(ReplicaDescriptor::node))
+                .distinct()
+                .flatMap(node -> cluster.nodeOf(node).stream())
+                .map(SimNode::name)
+                .limit((range.replicas().size() + 1) / 2)
+                .toList();
     }
 
     private static List<String> names(List<SimNode> nodes) {
