@@ -214,6 +214,46 @@ class SeedsTest {
         assertThat(folder.resolve("store")).doesNotExist();
     }
 
+    /** The node may still be down at the second step; a swarm has lengths of its own. */
+    @Test
+    void when_onlyASwarmsDrawCannotHappen_then_itIsABadFileToo() throws Exception {
+        String file = timeline("""
+                  - { at: 1s, kill: n1, for: 500ms..1500ms }
+                  - { at: 2s, kill: n1 }
+                """);
+        List<Integer> codes = new ArrayList<>();
+        for (long seed = 0; !codes.contains(4) && codes.size() < 20; ) {
+            seed = seedThatLints(Path.of(file), 0, seed + 1);
+            codes.add(session().run("run", file, "--swarm", "--seed", String.valueOf(seed)));
+        }
+        assertThat(codes).contains(4).doesNotContain(70);
+    }
+
+    @Test
+    void when_aFaultComesAgainWhileItsNodeIsDown_then_noSeedMakesThatAMistake() throws Exception {
+        String file = timeline("  - { every: 200ms..1s, between: [1s, 2s], kill: n1, for: 1s }\n");
+        assertThat(session().run("lint", file)).isZero();
+    }
+
+    @Test
+    void when_aFolderIsReplayed_then_itsLineKeepsTheFlags() throws Exception {
+        String file = timeline("  - { at: 1s, pause: n1, for: 100ms }\n");
+        session().run("run", file, "--seed", "3", "--swarm");
+        Session again = session();
+        again.run("replay", folder.resolve("store/latest").toString());
+        assertThat(again.out()).contains("--seed 3 --swarm");
+    }
+
+    private String timeline(String steps) throws Exception {
+        return Files.writeString(folder.resolve("steps.yaml"), """
+                        scenario: steps
+                        horizon: 3s
+                        clusters: { e: { nodes: 3, storage: heap } }
+                        load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                        timeline:
+                        """ + steps).toString();
+    }
+
     /** The first seed from one on with which {@code lint} ends so. */
     private long seedThatLints(Path file, int code, long from) {
         long seed = from;

@@ -130,11 +130,11 @@ final class ReplayCommand implements Callable<Integer> {
     private ExitCode replayRun() throws InvalidScenario {
         RunDirectory past = RunDirectory.read(target);
         if (inspectFlags.isWanted()) {
-            return inspect(past.file(), List.of());
+            return inspect(past.file(), past.line().overrides());
         }
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
         try {
-            RunResult result = runner.run(past.file(), List.of());
+            RunResult result = runner.run(past.file(), past.line().overrides());
             return compare(past.line(), result, () -> parting(runner.checkpoints()));
         } catch (RuntimeException failure) {
             ReplayDiverged diverged = ReplayDiverged.in(failure).orElseThrow(() -> failure);

@@ -121,11 +121,16 @@ public final class ScenarioFlags {
         return swarmed(read);
     }
 
-    private ScenarioFile swarmed(ScenarioFile read) {
+    private ScenarioFile swarmed(ScenarioFile read) throws InvalidScenario {
         if (!swarm && !drawsOf.isEmpty()) {
             throw CommandFailure.usage("--draws-of is for --swarm, which is missing");
         }
-        return swarm ? read.swarming(drawsOf) : read;
+        if (!swarm) {
+            return read;
+        }
+        ScenarioFile swarming = read.swarming(drawsOf);
+        swarming.scenarios(swarming.seed()); // what a swarm draws for this seed is not checked yet
+        return swarming;
     }
 
     /** The same of a text that another machine has in a file of that name. */

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 /**
  * Walks through the timed steps in order of time and follows each node that they name: a node that
  * is down cannot be drained, one that is up cannot be resumed. Only what is certain counts: once a
- * step without a fixed time or a role as target may have touched a node, nothing is said about that
- * node any more.
+ * step without a fixed time, a firing of {@code every}, or a role as target may have touched a
+ * node, nothing is said about that node any more.
  *
  * <pre>
  *            kill, power_off, stop          restart
@@ -73,6 +73,7 @@ final class NodeWalk {
     private static boolean isCertain(TimelineStep step) {
         return step.verb().effect() == Effect.NONE
                 || step.trigger() instanceof StepTrigger.At
+                        && !step.isDrawn()
                         && targets(step).stream().allMatch(Target.Named.class::isInstance);
     }
 
