@@ -45,6 +45,8 @@ final class PartialBatch {
 
     /** Rounds that ended without success. */
     private int failedRounds;
+    /** The last round, from 0, in which a replica has refused it; -1 for none. */
+    private int lastRefusedRound = -1;
 
     /** What is unknown about the attempts of a write, beyond the strays. */
     enum Doubt {
@@ -150,8 +152,14 @@ final class PartialBatch {
         proxies.add(node);
     }
 
-    int failedRounds() {
-        return failedRounds;
+    /** A node that has a replica has refused it. */
+    void refusedByReplica() {
+        lastRefusedRound = failedRounds;
+    }
+
+    /** Rounds that have failed since a replica was last heard, the one in which it was apart. */
+    int roundsWithoutReplica() {
+        return failedRounds - lastRefusedRound - 1;
     }
 
     int failRound() {
