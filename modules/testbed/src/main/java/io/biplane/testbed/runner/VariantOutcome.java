@@ -154,13 +154,7 @@ final class VariantOutcome {
                 scenario.variant(),
                 verdict(checks, thresholds, notes, interrupted),
                 trace(simulation, endNanos),
-                new VariantResult.Traffic(
-                        seen.ticks(),
-                        operations(),
-                        virtualClusters(),
-                        phases,
-                        outages(endNanos),
-                        afterFaults(endNanos)),
+                traffic(seen, phases, endNanos),
                 new VariantResult.Findings(
                         checks,
                         thresholds,
@@ -221,6 +215,16 @@ final class VariantOutcome {
             case FAILED -> RawSample.Ending.FAIL;
             case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
         };
+    }
+
+    private VariantResult.Traffic traffic(Seen seen, List<Phase> phases, long endNanos) {
+        return new VariantResult.Traffic(
+                seen.ticks(),
+                operations(),
+                virtualClusters(),
+                phases,
+                outages(endNanos),
+                afterFaults(endNanos));
     }
 
     private List<OperationTotal> afterFaults(long endNanos) {
