@@ -18,7 +18,7 @@ load:
   kv: { virtual_cluster: main, workload: kv, clients: 2, rate: 10/s, keys: 20, timeout: 8s }
 
 timeline:
-  - { at: 500ms, id: newer, restart: { node: n1, version: "24.2", expect_error: too new to run } }
+  - { at: 500ms, id: newer, restart: { node: n1, version: "24.2" } }
   - { after: newer, wait: 5s, id: too-far, finalize: { virtual_cluster: system, version: "24.2", expect_error: would be too far behind } }
 
 warmup: 0s

@@ -41,6 +41,9 @@ import java.util.concurrent.Executors;
                     + "usage; 4 the list of bugs has a mistake, or a change does not fit the sources."
         })
 public final class MutantsCommand implements Callable<Integer> {
+    /** A file that is wrong is so with each of its thousands of seeds. */
+    private static final int TOLD_SEEDS_MAX = 20;
+
     private final Path root;
     private final String classPath;
     private final PrintStream out;
@@ -177,7 +180,12 @@ public final class MutantsCommand implements Callable<Integer> {
         out.println(wanted.stream().filter(findings::isFound).count() + " of " + wanted.size()
                 + " found; " + own.resolve(FindingPages.TABLE));
         List<String> anyway = hunt.brokenAnyway();
-        anyway.forEach(seed -> out.println("broken without any planted bug: " + seed));
+        anyway.stream()
+                .limit(TOLD_SEEDS_MAX)
+                .forEach(seed -> out.println("broken without any planted bug: " + seed));
+        if (anyway.size() > TOLD_SEEDS_MAX) {
+            out.println("and " + (anyway.size() - TOLD_SEEDS_MAX) + " more");
+        }
         return missed == 0 && anyway.isEmpty() ? ExitCode.OK.number() : ExitCode.BROKEN.number();
     }
 

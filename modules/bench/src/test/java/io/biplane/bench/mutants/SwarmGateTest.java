@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The swarm gate of this project's own build: the four scenarios that look for any bug hold without
@@ -63,6 +64,23 @@ class SwarmGateTest {
                         "--floor=replicas_changed=20",
                         "--floor=version_finalized=20"))
                 .contains("HELD  400 of 400 runs");
+    }
+
+    /** A file that fails by itself finds no bug, and a mend of the product may make it so. */
+    @Test
+    @Tag("slow")
+    void each_file_for_planted_bugs_holds_without_one() throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("--seeds=1"));
+        for (String floor : List.of("runs", "faults", "sometimes", "served", "canary")) {
+            arguments.add("--floor=" + floor + "=0");
+        }
+        try (Stream<Path> files = Files.list(Path.of(FILES))) {
+            files.map(Path::toString)
+                    .filter(file -> file.endsWith(".yaml"))
+                    .sorted()
+                    .forEach(arguments::add);
+        }
+        assertThat(gate(arguments.toArray(String[]::new))).doesNotContain("BROKEN");
     }
 
     /** What a swarm printed that has ended with 0. */
