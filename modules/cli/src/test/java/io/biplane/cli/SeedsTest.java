@@ -244,6 +244,14 @@ class SeedsTest {
         assertThat(again.out()).contains("--seed 3 --swarm");
     }
 
+    /** A flow had the number of one that was still running, which ended the run with 70. */
+    @Test
+    void when_aFlowsNumberIsTaken_then_theRunGoesOn() {
+        String line =
+                "run ../../scenarios/faults/standard.yaml --seed 560 --swarm --draws-of 183,196";
+        assertThat(session().run(line.split(" "))).isZero();
+    }
+
     private String timeline(String steps) throws Exception {
         return Files.writeString(folder.resolve("steps.yaml"), """
                         scenario: steps

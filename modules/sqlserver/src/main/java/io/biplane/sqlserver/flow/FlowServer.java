@@ -181,6 +181,12 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
             return this;
         }
         FlowName name = new FlowName(request.gateway(), request.flow());
+        if (workers.containsKey(name)) {
+            // A gateway's next server counts from the beginning, and may not have been missed yet.
+            SqlError taken = lost("could not register flow: flow already registered");
+            request.replyTo().tell(new FlowProtocol.Failed(request.flow(), taken));
+            return this;
+        }
         ActorRef<FlowWorker.Command> worker = getContext()
                 .spawn(
                         FlowWorker.create(new FlowWorker.Setup(
