@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /** Stops one machine's process again and again, as a garbage collector does that finds no room. */
 final class GarbageCollections {
+    /** Between two pauses, so that time passes when they take none. Our choice. */
+    private static final long INTERVAL_NANOS_MIN = 1_000_000L;
+
     private final Simulation simulation;
     private final Host host;
     private final Latency.Uniform pause;
@@ -45,7 +48,7 @@ final class GarbageCollections {
     private void goOn() {
         present.ifPresent(ActiveFault::end);
         present = Optional.empty();
-        simulation.after(interval.draw(random), this::stop);
+        simulation.after(Math.max(INTERVAL_NANOS_MIN, interval.draw(random)), this::stop);
     }
 
     /** The last one is over, and no other comes. */
