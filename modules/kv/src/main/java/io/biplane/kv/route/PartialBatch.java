@@ -43,10 +43,15 @@ final class PartialBatch {
     /** The newest form of the range that is known; its replicas are asked in turn. */
     private RangeDescriptor range;
 
-    /** Rounds that ended without success. */
-    private int failedRounds;
-    /** The last round, from 0, in which a replica has refused it; -1 for none. */
-    private int lastRefusedRound = -1;
+    private Rounds rounds = new Rounds(0, -1);
+
+    /**
+     * How it has fared so far.
+     *
+     * @param failed rounds that ended without success
+     * @param lastRefused the last one, from 0, in which a replica has refused it; -1 for none
+     */
+    private record Rounds(int failed, int lastRefused) {}
 
     /** What is unknown about the attempts of a write, beyond the strays. */
     enum Doubt {
@@ -122,7 +127,7 @@ final class PartialBatch {
     void alsoAsk(List<NodeId> members, int count) {
         List<NodeId> others = members.stream().filter(node -> !range.isOn(node)).toList();
         for (int i = 0; i < Math.min(count, others.size()); i++) {
-            order.add(others.get((failedRounds * count + i) % others.size()));
+            order.add(others.get((rounds.failed() * count + i) % others.size()));
         }
     }
 
@@ -154,16 +159,17 @@ final class PartialBatch {
 
     /** A node that has a replica has refused it. */
     void refusedByReplica() {
-        lastRefusedRound = failedRounds;
+        rounds = new Rounds(rounds.failed(), rounds.failed());
     }
 
     /** Rounds that have failed since a replica was last heard, the one in which it was apart. */
     int roundsWithoutReplica() {
-        return failedRounds - lastRefusedRound - 1;
+        return rounds.failed() - rounds.lastRefused() - 1;
     }
 
     int failRound() {
-        return ++failedRounds;
+        rounds = new Rounds(rounds.failed() + 1, rounds.lastRefused());
+        return rounds.failed();
     }
 
     /** An attempt was given up; its message may still arrive. */
