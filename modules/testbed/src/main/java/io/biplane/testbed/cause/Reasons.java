@@ -1,5 +1,7 @@
 package io.biplane.testbed.cause;
 
+import static io.biplane.testbed.cause.Waits.machine;
+
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
@@ -11,13 +13,9 @@ import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Finds why an operation took long, link by link: from what it waited for to the range or machine,
@@ -68,7 +66,8 @@ public final class Reasons {
         if (done - due < SLOW_NANOS || path.steps().isEmpty()) {
             return List.of();
         }
-        Step most = most(path.steps());
+        List<Step> waits = Waits.longestFirst(path.steps());
+        Step most = waits.get(0);
         boolean isLookup = most.part() == Part.ROUTE;
         List<String> ranges = isLookup ? List.of(meta(most)) : ranges(path);
         Optional<LeaseGap> gap = leases.longestGap(ranges, due, done);
@@ -95,8 +94,30 @@ public final class Reasons {
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
             chain.addAll(ofStep(sinceGatewayEnded(whole, most)));
+        } else if (done - due >= TOLD_NANOS_MIN) {
+            chain.addAll(ofSeveral(waits, knownNanos(path)));
         }
         return chain;
+    }
+
+    /** No wait explains it alone, as between far zones: the longest, until together they do. */
+    private List<Cause> ofSeveral(List<Step> longestFirst, long knownNanos) {
+        List<Cause> told = new ArrayList<>();
+        long nanos = 0;
+        for (Step wait : longestFirst) {
+            List<Cause> chain = ofStep(wait);
+            Cause first = chain.get(0);
+            told.add(new Cause(
+                    first.kind(),
+                    first.atNanos(),
+                    "for " + Troubles.seconds(wait.nanos()) + " of it, " + first.text()));
+            told.addAll(chain.subList(1, chain.size()));
+            nanos += wait.nanos();
+            if (nanos >= knownNanos * EXPLAINING_SHARE) {
+                break;
+            }
+        }
+        return told;
     }
 
     /** A client may wait for the answer of a process that ended long before a stretch began. */
@@ -187,68 +208,6 @@ public final class Reasons {
                         waited(Kind.NETWORK) + gap.holder() + ", which held the lease of "
                                 + gap.range()))
                 : List.of();
-    }
-
-    /**
-     * What it waited for longest: steps that hang on the same machine, or on the same range, added
-     * up and told as what most of it was.
-     */
-    private static Step most(List<Step> steps) {
-        Map<String, List<Step>> groups = new TreeMap<>();
-        for (Step step : steps) {
-            String machine = machine(step);
-            String group = switch (step.part()) {
-                case READ, SYNC -> "disk " + machine;
-                case LEASE, REFUSED, LATCH, QUORUM -> step.part() + " " + step.about();
-                case CONNECT, QUEUE, MORE -> step.part().toString();
-                default -> "machine " + machine;
-            };
-            groups.computeIfAbsent(group, key -> new ArrayList<>()).add(step);
-        }
-        if (groups.size() > 1) {
-            groups.remove(Part.MORE.toString());
-        }
-        return groups.values().stream()
-                .map(Reasons::sum)
-                .max(Comparator.comparingLong(Step::nanos))
-                .orElseThrow();
-    }
-
-    private static Step sum(List<Step> group) {
-        Map<Part, Long> nanos = new EnumMap<>(Part.class);
-        group.forEach(step -> nanos.merge(step.part(), step.nanos(), Long::sum));
-        Part most =
-                Collections.max(nanos.entrySet(), Map.Entry.comparingByValue()).getKey();
-        Step longest = group.stream()
-                .filter(step -> step.part() == most)
-                .max(Comparator.comparingLong(Step::nanos))
-                .orElseThrow();
-        long from = group.get(0).fromNanos();
-        return new Step(
-                longest.part(),
-                longest.host(),
-                longest.part() == Part.CONNECT ? lostNode(group) : longest.about(),
-                from,
-                from + group.stream().mapToLong(Step::nanos).sum(),
-                longest.isOwn(),
-                longest.holders());
-    }
-
-    /** A client that tries again and again knows only at first which node it lost. */
-    private static String lostNode(List<Step> connecting) {
-        return connecting.stream()
-                .map(Step::about)
-                .filter(node -> !node.isEmpty())
-                .findFirst()
-                .orElse("");
-    }
-
-    /** Whose work or answer a step waits for. */
-    private static String machine(Step step) {
-        return switch (step.part()) {
-            case ASK, SEND, CONNECT, HELP -> step.about();
-            default -> step.host();
-        };
     }
 
     private static List<String> ranges(OperationPath path) {
@@ -392,8 +351,10 @@ public final class Reasons {
                 ? "an operation of " + holders.get(0).client() + keys
                 : holders.size() + " earlier operations" + keys + " in turn";
         List<Cause> chain = new ArrayList<>(one(step, Kind.LATCH, who));
-        Step most =
-                most(holders.stream().flatMap(holder -> holder.steps().stream()).toList());
+        Step most = Waits.longestFirst(holders.stream()
+                        .flatMap(holder -> holder.steps().stream())
+                        .toList())
+                .get(0);
         long held = holders.stream().mapToLong(Holder::nanos).sum();
         if (most.nanos() >= held * EXPLAINING_SHARE) {
             chain.addAll(ofStep(most));
