@@ -16,12 +16,17 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- What is tested once more, of the archive with a Java of its own. -->
     <with-java.tests>**/ArchiveTest.java</with-java.tests>
+    <!-- JBang, and a repository for it to read, serve a slow test alone. -->
+    <jbang.skip>true</jbang.skip>
+    <jbang.version>0.132.1</jbang.version>
     <!-- What the command needs of a Java; no compiler. -->
     <runtime.modules>java.base,java.compiler,java.desktop,java.management,java.naming,java.sql,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs</runtime.modules>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-cli</artifactId><scope>runtime</scope></dependency>
+    <!-- The parent of all imports it, so JBang reads it. -->
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-bom</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -42,6 +47,34 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jbang</id><phase>pre-integration-test</phase><goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${jbang.skip}</skip>
+              <artifactItems>
+                <artifactItem><groupId>dev.jbang</groupId><artifactId>jbang-cli</artifactId><version>${jbang.version}</version><classifier>all</classifier><destFileName>jbang.jar</destFileName></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/jbang</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jbang</id><phase>pre-integration-test</phase><goals><goal>install</goal></goals>
+            <configuration>
+              <skipInstallation>${jbang.skip}</skipInstallation>
+              <scope>test</scope>
+              <localRepositoryPath>${project.build.directory}/jbang/repository</localRepositoryPath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Tests unpack the archive, so they run after it was made. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -58,6 +91,8 @@
               <systemPropertyVariables>
                 <biplane.archive>${project.build.directory}/biplane-${project.version}.tar.gz</biplane.archive>
                 <biplane.runtime.modules>${runtime.modules}</biplane.runtime.modules>
+                <biplane.jbang>${project.build.directory}/jbang</biplane.jbang>
+                <biplane.downloads>${settings.localRepository}</biplane.downloads>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -69,7 +104,14 @@
   <profiles>
     <profile>
       <id>thorough</id>
-      <properties><with-java.tests>**/*ArchiveTest.java</with-java.tests></properties>
+      <properties>
+        <with-java.tests>**/*ArchiveTest.java</with-java.tests>
+        <jbang.skip>false</jbang.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <properties><jbang.skip>false</jbang.skip></properties>
     </profile>
     <!-- The same with a Java of its own, wherever jlink has the modules to make one of; -P'!with-java' leaves it out. -->
     <profile>

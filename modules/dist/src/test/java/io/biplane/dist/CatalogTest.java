@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** JBang's catalog: its alias names an artifact that is built, and starts it as it has to be. */
+/** JBang itself, by the line that the documents give, from the root of the clone. */
 @Tag("slow")
 class CatalogTest {
+    private static final Path ROOT = Path.of("../..");
+    private static final Path JBANG = Path.of(System.getProperty("biplane.jbang"));
+    /** JBang's jar ends with this after it has printed the command that its script is to run. */
+    private static final int RUN_WHAT_WAS_PRINTED = 255;
+
     private static final String SCENARIO = """
             scenario: next to nothing
             clusters: { east: { nodes: 1, virtual_clusters: { main: { ranges: 1 } } } }
@@ -27,32 +30,43 @@ class CatalogTest {
     @TempDir
     private Path folder;
 
-    private static Map<?, ?> map(Object value) {
-        return (Map<?, ?>) value;
+    /** What follows {@code jbang run} in the documents, up to Biplane's own arguments. */
+    private static List<String> documented() throws Exception {
+        List<String> words = Files.readAllLines(ROOT.resolve("docs/installation.md")).stream()
+                .filter(line -> line.startsWith("    jbang run "))
+                .map(line -> List.of(line.strip().split(" ")))
+                .findFirst()
+                .orElseThrow();
+        return words.subList(2, words.indexOf("--version"));
     }
 
-    /** JBang puts an artifact and what it needs on the class path and runs the class it is told. */
+    private Unpacked.Ended jbang(String... arguments) throws Exception {
+        String javaHome = System.getProperty("java.home");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                javaHome,
+                "JBANG_DIR",
+                folder.resolve("jbang").toString(),
+                "JBANG_REPO",
+                JBANG.resolve("repository").toString(),
+                "JBANG_NO_VERSION_CHECK",
+                "true");
+        List<String> command = new ArrayList<>(List.of(
+                javaHome + "/bin/java", "-jar", JBANG.resolve("jbang.jar").toString(), "--quiet"));
+        // What others have published is taken from what this build has downloaded.
+        Path downloads = Path.of(System.getProperty("biplane.downloads"));
+        command.addAll(List.of("run", "--repos", "downloads=" + downloads.toUri()));
+        command.addAll(documented());
+        command.addAll(List.of(arguments));
+        Unpacked.Ended printed = Unpacked.run(ROOT, environment, command.toArray(String[]::new));
+        assertThat(printed.code()).as(printed.text()).isEqualTo(RUN_WHAT_WAS_PRINTED);
+        return Unpacked.run(ROOT, environment, "sh", "-c", printed.text());
+    }
+
     @Test
-    void when_theAliasIsRunAsJBangDoes_then_aScenarioRuns() throws Exception {
-        Object catalog = new Load(LoadSettings.builder().build())
-                .loadFromString(Files.readString(Path.of("jbang-catalog.json")));
-        Map<?, ?> alias = map(map(map(catalog).get("aliases")).get("biplane"));
-        Unpacked archive = Unpacked.into(
-                Files.createDirectory(folder.resolve("unpacked")),
-                Path.of(System.getProperty("biplane.archive")));
-        String[] artifact = alias.get("script-ref").toString().split(":");
-        Path lib = archive.root().resolve("lib");
-        assertThat(artifact[0]).isEqualTo("io.biplane");
-        assertThat(lib.resolve(artifact[1] + "-" + artifact[2] + ".jar")).isRegularFile();
-        // It comes with the archive, not with the artifact.
-        Files.delete(lib.resolve("start/generated.jar"));
+    void when_jbangIsCalledAsDocumented_then_aScenarioRuns() throws Exception {
         Path scenario = Files.writeString(folder.resolve("small.yaml"), SCENARIO);
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ((List<?>) alias.get("java-options")).forEach(option -> command.add(option.toString()));
-        command.addAll(List.of("-cp", lib + "/*", alias.get("main").toString()));
-        command.addAll(List.of("run", scenario.toString()));
-        Unpacked.Ended ended = Unpacked.run(folder, Map.of(), command.toArray(String[]::new));
+        Unpacked.Ended ended = jbang("run", "" + scenario, "--out", "" + folder.resolve("store"));
         assertThat(ended.text()).contains("PASSED").doesNotContain("WARNING");
         assertThat(ended.code()).isZero();
     }
