@@ -17,6 +17,14 @@ public interface ConnectionPolicy {
     /** Why the process at {@code host} is not listened to; empty when it is. */
     Optional<WireMessage> refusal(String host, WireMessage handshake);
 
+    /**
+     * Why a message of the process at {@code host}, which is listened to, is not taken; empty when
+     * this process is who the sender {@code wanted} as it sent that.
+     */
+    default Optional<WireMessage> misdirected(String host, long wanted) {
+        return Optional.empty();
+    }
+
     /** How long this process holds on to others that have a policy. */
     default ConnectionTimeouts timeouts() {
         return ConnectionTimeouts.LINUX;

@@ -14,6 +14,9 @@ import io.biplane.kernel.trace.TraceName;
  * host is not supported.
  */
 public interface Transport {
+    /** Whoever runs at an address when the message arrives. */
+    long ANYBODY = 0;
+
     /**
      * Makes {@code target} reachable as {@code service} on this host until the process ends;
      * replaces an earlier one.
@@ -27,7 +30,18 @@ public interface Transport {
      * Sends {@code message} to a service; also to this host itself (no network then). Loss is told,
      * if at all, by {@link #onPeerLost}.
      */
-    void send(String toHost, String service, WireMessage message);
+    default void send(String toHost, String service, WireMessage message) {
+        send(toHost, service, message, ANYBODY);
+    }
+
+    /**
+     * The same over a connection that was dialled for somebody in particular: a process of whose
+     * policy {@link ConnectionPolicy#misdirected} says that it is another does not get it, however
+     * long it was on its way. It costs no bytes, as the connection tells.
+     *
+     * @param wanted a number that the policies agree on, or {@link #ANYBODY}
+     */
+    void send(String toHost, String service, WireMessage message, long wanted);
 
     /**
      * Says with whom this process speaks from now on; what was agreed with peers before is void. A

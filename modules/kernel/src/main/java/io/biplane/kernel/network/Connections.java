@@ -2,6 +2,7 @@ package io.biplane.kernel.network;
 
 import io.biplane.kernel.host.ConnectionPolicy;
 import io.biplane.kernel.host.ConnectionTimeouts;
+import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.Transport.PeerLost;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.wire.WireWriter;
@@ -56,8 +57,24 @@ final class Connections {
             target.hear(from);
             return true;
         }
-        network.sendBack(new Packet.Refusal(network, target, from, carried(refusal.get())));
+        refuse(from, target, refusal.get());
         return false;
+    }
+
+    /** The handshake is made on arrival, and names whom the sender expects there by then. */
+    private boolean isWanted(Peer from, Peer target, long wanted) {
+        if (wanted == Transport.ANYBODY || target.policy().isEmpty()) {
+            return true;
+        }
+        Optional<WireMessage> refusal = target.policy().get().misdirected(from.hostName(), wanted);
+        if (refusal.isPresent()) {
+            refuse(from, target, refusal.get());
+        }
+        return refusal.isEmpty();
+    }
+
+    private void refuse(Peer from, Peer target, WireMessage reason) {
+        network.sendBack(new Packet.Refusal(network, target, from, carried(reason)));
     }
 
     private WireMessage carried(WireMessage message) {
@@ -65,8 +82,8 @@ final class Connections {
     }
 
     /** Whether a message for a service of {@code target} gets to it. */
-    boolean takes(Peer from, Peer target) {
-        return reach(from, target) && admit(from, target);
+    boolean takes(Peer from, Peer target, long wanted) {
+        return reach(from, target) && admit(from, target) && isWanted(from, target, wanted);
     }
 
     /**

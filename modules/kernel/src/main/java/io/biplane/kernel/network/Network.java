@@ -279,9 +279,9 @@ public final class Network {
     // ------------------------------------------------------------------ sending
 
     /** Prepares a message to a service of another host; {@link #send} sends it. */
-    public Packet toService(Peer from, Endpoint to, String service, Object message) {
+    public Packet toService(Peer from, Endpoint to, String service, Object message, long wanted) {
         Object carried = framing.carried(out -> out.service(service), message);
-        return new Packet.ForService(this, from, to, service, carried);
+        return new Packet.ForService(this, from, to, service, carried, wanted);
     }
 
     /** Prepares the outcome of an ask, see {@code SimulationContext.carryReply}. */

@@ -54,15 +54,23 @@ public abstract class Packet extends SimEvent {
     /** The same packet once more, with another message in it. */
     abstract Packet copy(Object message);
 
-    /** A message for a service: whoever runs there on arrival gets it. */
+    /** A message for a service: whoever runs there on arrival gets it, if that is who is wanted. */
     static final class ForService extends Packet {
         private final String service;
         private final Object message;
+        private final long wanted;
 
-        ForService(Network network, Peer from, Endpoint to, String service, Object message) {
+        ForService(
+                Network network,
+                Peer from,
+                Endpoint to,
+                String service,
+                Object message,
+                long wanted) {
             super(network, from, to);
             this.service = service;
             this.message = message;
+            this.wanted = wanted;
         }
 
         @Override
@@ -87,7 +95,7 @@ public abstract class Packet extends SimEvent {
 
         @Override
         Packet copy(Object other) {
-            return new ForService(network, from, to, service, other);
+            return new ForService(network, from, to, service, other, wanted);
         }
 
         @Override
@@ -96,7 +104,7 @@ public abstract class Packet extends SimEvent {
             if (!to.isPowered()) {
                 return;
             }
-            if (target != null && !network.connections().takes(from, target)) {
+            if (target != null && !network.connections().takes(from, target, wanted)) {
                 return;
             }
             if (target == null || !target.receive(service, message)) {

@@ -114,7 +114,7 @@ final class SimProcess extends Peer implements HostServices {
         network.askAnswered(this, dueAtNanos);
     }
 
-    void send(String toHost, String service, WireMessage message) {
+    void send(String toHost, String service, WireMessage message, long wanted) {
         if (!isAlive()) {
             return;
         }
@@ -124,7 +124,7 @@ final class SimProcess extends Peer implements HostServices {
             }
             return;
         }
-        sendPacket(network.toService(this, network.endpoint(toHost), service, message));
+        sendPacket(network.toService(this, network.endpoint(toHost), service, message, wanted));
     }
 
     boolean isConnected(String host) {

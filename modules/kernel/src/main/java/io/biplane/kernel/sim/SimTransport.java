@@ -31,8 +31,8 @@ final class SimTransport implements Transport {
     }
 
     @Override
-    public void send(String toHost, String service, WireMessage message) {
-        process.send(toHost, service, message);
+    public void send(String toHost, String service, WireMessage message, long wanted) {
+        process.send(toHost, service, message, wanted);
     }
 
     @Override

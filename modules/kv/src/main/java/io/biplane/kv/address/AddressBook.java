@@ -36,7 +36,8 @@ public final class AddressBook {
     /** Sends to a service at an address: a process's transport. */
     @FunctionalInterface
     public interface Wire {
-        void send(String address, String service, WireMessage message);
+        /** @param wanted id of the node that it is for; no other at that address may take it */
+        void send(String address, String service, WireMessage message, long wanted);
     }
 
     /**
@@ -173,7 +174,7 @@ public final class AddressBook {
     public void send(NodeId to, String service, WireMessage message) {
         NodeDescriptor known = descriptors.get(to);
         if (known != null && to.equals(byAddress.get(known.address()))) {
-            wire.send(known.address(), service, message);
+            wire.send(known.address(), service, message, to.value());
         }
     }
 }

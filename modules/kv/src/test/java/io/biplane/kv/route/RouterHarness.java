@@ -62,7 +62,8 @@ final class RouterHarness {
         for (int node = 1; node <= 9; node++) {
             known.add(descriptor(node, "n" + node, 0));
         }
-        nodes = new AddressBook(new ProcessIds(self, 1), (address, service, message) -> {}, known);
+        nodes = new AddressBook(
+                new ProcessIds(self, 1), (address, service, message, wanted) -> {}, known);
         KvClientSetup setup = new KvClientSetup(
                 nodes,
                 TenantId.SYSTEM,

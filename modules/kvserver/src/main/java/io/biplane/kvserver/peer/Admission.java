@@ -1,5 +1,6 @@
 package io.biplane.kvserver.peer;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.settings.version.VersionRules;
 
 import java.util.Optional;
@@ -27,21 +28,25 @@ final class Admission {
      */
     static Optional<Refused> refusal(Process from, Process self, Optional<Process> known) {
         return reason(from, self, known)
-                .map(reason -> refused(self, false, reason, from))
+                .map(reason -> refused(self, false, reason, from.toString()))
                 .or(() -> from.says()
                         .wanted()
                         .filter(wanted -> !wanted.equals(self.says().node()))
-                        .map(wanted -> refused(
-                                self,
-                                true,
-                                "client requested node ID " + wanted
-                                        + " doesn't match server node ID "
-                                        + self.says().node(),
-                                from)));
+                        .map(wanted -> misdirected(wanted, from.toString(), self)));
+    }
+
+    /** The answer to who wants another node than the one that runs here. */
+    static Refused misdirected(NodeId wanted, String from, Process self) {
+        return refused(
+                self,
+                true,
+                "client requested node ID " + wanted + " doesn't match server node ID "
+                        + self.says().node(),
+                from);
     }
 
     private static Refused refused(
-            Process self, boolean isMisdirected, String reason, Process from) {
+            Process self, boolean isMisdirected, String reason, String from) {
         return new Refused(
                 self.says().node(),
                 isMisdirected,

@@ -103,6 +103,16 @@ public final class PeerPolicy implements ConnectionPolicy {
     }
 
     @Override
+    public Optional<WireMessage> misdirected(String host, long wanted) {
+        if (wanted == nodes.self().value()) {
+            return Optional.empty();
+        }
+        Process self = new Process(handshake(host), services.hostName());
+        return Optional.of(Admission.misdirected(
+                new NodeId((int) wanted), speakers.get(host) + " at " + host, self));
+    }
+
+    @Override
     public void refused(String host, WireMessage refusal) {
         Refused refused = (Refused) refusal;
         if (!refused.equals(refusedBy.put(refused.by(), refused))) {

@@ -6,10 +6,15 @@ import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Timestamp;
+import io.biplane.base.random.Latency;
+import io.biplane.kernel.network.LinkSpec;
+import io.biplane.kvserver.liveness.StoreLiveness;
+import io.biplane.kvserver.liveness.SupportView.Support;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Processes that do not belong where they run. Nodes 1 to 4 are as they should be. */
 class PeersSimulationTest {
@@ -102,6 +107,36 @@ class PeersSimulationTest {
             assertThat(ended(cluster)).isEmpty();
             assertThat(cluster.host(5).isRunning()).isTrue();
             othersRun(cluster);
+        }
+    }
+
+    /** By the time it arrives its sender has heard of the new node, and greets that one. */
+    @Test
+    void a_promise_that_was_on_its_way_to_the_former_node_does_not_support_the_new_one() {
+        try (EdgeCluster cluster = new EdgeCluster(8, 5)) {
+            cluster.runSeconds(5);
+            cluster.host(5).kill();
+            cluster.runSeconds(1);
+            cluster.simulation
+                    .network()
+                    .link(
+                            "n1",
+                            "n5",
+                            Optional.of(LinkSpec.of(Latency.fixed(3 * EdgeCluster.SECOND))));
+            NodeId first = new NodeId(1);
+            Timestamp now = cluster.node(1).clock().now();
+            Support support = new Support(77, now.plusNanos(60 * EdgeCluster.SECOND));
+            cluster.node(1)
+                    .nodes()
+                    .send(
+                            FIFTH,
+                            StoreLiveness.SERVICE,
+                            new StoreLiveness.Promise(first, support, now));
+            cluster.boot(new NodeId(6), 5);
+            cluster.runSeconds(10);
+            assertThat(cluster.node(6).support().current().received().get(first))
+                    .isNotNull()
+                    .isNotEqualTo(support);
         }
     }
 }
