@@ -35,6 +35,14 @@ public record RangeDescriptor(
         return false;
     }
 
+    /** Whether one replica alone votes: it has nobody to give lease or leadership to. */
+    public boolean hasOneVoter() {
+        return replicas.stream()
+                        .filter(replica -> replica.type() != ReplicaDescriptor.Type.LEARNER)
+                        .count()
+                == 1;
+    }
+
     /**
      * Written out, as each answer brings a descriptor to compare: a record's own goes by method
      * handles, which are slow in a short run.

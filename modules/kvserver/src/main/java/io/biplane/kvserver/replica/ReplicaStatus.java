@@ -52,12 +52,11 @@ public record ReplicaStatus(
 
     /**
      * Whether lease or leadership is here, or on its way from here. Who ended its process with a
-     * lease on its way would leave the range waiting for its end. A range's only replica has nobody
+     * lease on its way would leave the range waiting for its end. A range's only voter has nobody
      * to give them to. Source: CockroachDB {@code Store.SetDraining}.
      */
     public boolean isLeftToDrain() {
-        boolean isAlone =
-                descriptor.filter(known -> known.replicas().size() == 1).isPresent();
+        boolean isAlone = descriptor.filter(RangeDescriptor::hasOneVoter).isPresent();
         return !isAlone && (holdsLease() || isLeader() || part.isHandingOver());
     }
 }

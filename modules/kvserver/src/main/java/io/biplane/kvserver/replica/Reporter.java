@@ -3,7 +3,6 @@ package io.biplane.kvserver.replica;
 import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
@@ -71,11 +70,9 @@ final class Reporter {
 
             @Override
             public boolean isOnlyVoter() {
-                return group.state().stream()
-                                .flatMap(state -> state.descriptor().replicas().stream())
-                                .filter(replica -> replica.type() != ReplicaDescriptor.Type.LEARNER)
-                                .count()
-                        == 1;
+                return group.state()
+                        .filter(state -> state.descriptor().hasOneVoter())
+                        .isPresent();
             }
 
             @Override
