@@ -8,7 +8,8 @@ import java.util.Locale;
 /**
  * Faults of machines: processor, disk and clock. Each is a rule of its machine, which ends alone.
  */
-public sealed interface MachineFault extends Verb {
+public sealed interface MachineFault extends Verb
+        permits MachineFault.OfProcessor, MachineFault.OfDisk, MachineFault.OfClock {
     /** Nodes on the machines that are meant. */
     List<Target> nodes();
 
@@ -22,8 +23,17 @@ public sealed interface MachineFault extends Verb {
         return labelled(names, ",");
     }
 
+    /** Work takes longer, or stands still. */
+    sealed interface OfProcessor extends MachineFault {}
+
+    /** The disk is slow, refuses, or keeps something else than it was given. */
+    sealed interface OfDisk extends MachineFault {}
+
+    /** The wall clock is wrong. */
+    sealed interface OfClock extends MachineFault {}
+
     /** {@code pause}: the process stands still (SIGSTOP); packets wait. */
-    record Pause(List<Target> nodes) implements MachineFault {
+    record Pause(List<Target> nodes) implements OfProcessor {
         public static final VerbFacts FACTS =
                 new VerbFacts("pause", VerbFacts.Course.LASTS, true, VerbFacts.Effect.PAUSES);
 
@@ -38,7 +48,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code stall_actor}: one actor takes no message; all others go on. */
-    record StallActor(List<Target> nodes, ActorName actor) implements MachineFault {
+    record StallActor(List<Target> nodes, ActorName actor) implements OfProcessor {
         public static final VerbFacts FACTS =
                 new VerbFacts("stall_actor", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -58,7 +68,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code slow_disk}: each sync takes this long. */
-    record SlowDisk(List<Target> nodes, Latency sync) implements MachineFault {
+    record SlowDisk(List<Target> nodes, Latency sync) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("slow_disk", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -78,7 +88,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code disk_stall}: no sync completes. */
-    record DiskStall(List<Target> nodes) implements MachineFault {
+    record DiskStall(List<Target> nodes) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("disk_stall", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -93,7 +103,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code disk_full}: nothing more fits on the disk. */
-    record DiskFull(List<Target> nodes) implements MachineFault {
+    record DiskFull(List<Target> nodes) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("disk_full", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -108,7 +118,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code sync_error}: every sync fails. */
-    record SyncError(List<Target> nodes) implements MachineFault {
+    record SyncError(List<Target> nodes) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("sync_error", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -123,7 +133,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code lost_sync}: syncs are answered and keep nothing. */
-    record LostSync(List<Target> nodes) implements MachineFault {
+    record LostSync(List<Target> nodes) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("lost_sync", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -138,7 +148,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code torn_tail}: a loss of power leaves a part of what was not synced. */
-    record TornTail(List<Target> nodes) implements MachineFault {
+    record TornTail(List<Target> nodes) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("torn_tail", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -153,7 +163,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code damage_disk}: the device changes a record, and tells nobody. */
-    record DamageDisk(List<Target> nodes, Store store, Damage damage) implements MachineFault {
+    record DamageDisk(List<Target> nodes, Store store, Damage damage) implements OfDisk {
         public static final VerbFacts FACTS =
                 new VerbFacts("damage_disk", VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
 
@@ -195,7 +205,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code lose_cores}: so many cores of each machine do no work; one always does. */
-    record LoseCores(List<Target> nodes, int cores) implements MachineFault {
+    record LoseCores(List<Target> nodes, int cores) implements OfProcessor {
         public static final VerbFacts FACTS =
                 new VerbFacts("lose_cores", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -215,7 +225,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code slow_cpu}: all work takes {@code factor} times as long. */
-    record SlowCpu(List<Target> nodes, double factor) implements MachineFault {
+    record SlowCpu(List<Target> nodes, double factor) implements OfProcessor {
         public static final VerbFacts FACTS =
                 new VerbFacts("slow_cpu", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -240,7 +250,7 @@ public sealed interface MachineFault extends Verb {
      */
     record HeapPressure(
             List<Target> nodes, Latency.Uniform pause, Latency.Uniform interval, double factor)
-            implements MachineFault {
+            implements OfProcessor {
         public static final VerbFacts FACTS =
                 new VerbFacts("heap_pressure", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
@@ -262,7 +272,7 @@ public sealed interface MachineFault extends Verb {
     /**
      * {@code clock_jump}: the clock moves at once, by a signed amount; healed by the opposite jump.
      */
-    record ClockJump(List<Target> nodes, long byNanos) implements MachineFault {
+    record ClockJump(List<Target> nodes, long byNanos) implements OfClock {
         public static final VerbFacts FACTS =
                 new VerbFacts("clock_jump", VerbFacts.Course.LEAVES, true, VerbFacts.Effect.NONE);
 
@@ -282,7 +292,7 @@ public sealed interface MachineFault extends Verb {
     }
 
     /** {@code clock_skew}: the clock runs fast (positive) or slow by parts in a million. */
-    record ClockSkew(List<Target> nodes, double driftPpm) implements MachineFault {
+    record ClockSkew(List<Target> nodes, double driftPpm) implements OfClock {
         public static final VerbFacts FACTS =
                 new VerbFacts("clock_skew", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 

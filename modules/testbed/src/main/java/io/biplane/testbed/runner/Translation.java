@@ -87,16 +87,14 @@ public final class Translation {
     }
 
     private static Subject subject(Verb verb) {
-        if (verb instanceof MachineFault.ClockJump || verb instanceof MachineFault.ClockSkew) {
+        if (verb instanceof MachineFault.OfClock) {
             return Subject.CLOCK;
         }
-        if (verb instanceof MachineFault) {
-            boolean isOfProcessor = verb instanceof MachineFault.Pause
-                    || verb instanceof MachineFault.StallActor
-                    || verb instanceof MachineFault.LoseCores
-                    || verb instanceof MachineFault.SlowCpu
-                    || verb instanceof MachineFault.HeapPressure;
-            return isOfProcessor ? Subject.PROCESSOR : Subject.DISK;
+        if (verb instanceof MachineFault.OfProcessor) {
+            return Subject.PROCESSOR;
+        }
+        if (verb instanceof MachineFault.OfDisk) {
+            return Subject.DISK;
         }
         if (verb instanceof NetworkFault) {
             return Subject.LINK;
