@@ -230,7 +230,7 @@ class SeedsTest {
     }
 
     @Test
-    void when_aFaultComesAgainWhileItsNodeIsDown_then_noSeedMakesThatAMistake() throws Exception {
+    void when_aFaultComesAgainWhileItsNodeIsDown_then_theFileHasNoMistake() throws Exception {
         String file = timeline("  - { every: 200ms..1s, between: [1s, 2s], kill: n1, for: 1s }\n");
         assertThat(session().run("lint", file)).isZero();
     }
@@ -242,14 +242,6 @@ class SeedsTest {
         Session again = session();
         again.run("replay", folder.resolve("store/latest").toString());
         assertThat(again.out()).contains("--seed 3 --swarm");
-    }
-
-    /** A flow had the number of one that was still running, which ended the run with 70. */
-    @Test
-    void when_aFlowsNumberIsTaken_then_theRunGoesOn() {
-        String line =
-                "run ../../scenarios/faults/standard.yaml --seed 560 --swarm --draws-of 183,196";
-        assertThat(session().run(line.split(" "))).isZero();
     }
 
     private String timeline(String steps) throws Exception {

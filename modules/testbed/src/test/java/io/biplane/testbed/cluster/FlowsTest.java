@@ -78,6 +78,13 @@ class FlowsTest {
         return count(client).work().flows();
     }
 
+    /** Has the client's server learn who holds the leases, without using a number of a flow. */
+    private static void knowRanges(TestClient client) {
+        ok(client.execute("SET distsql = 'off'"));
+        count(client);
+        ok(client.execute("SET distsql = 'always'"));
+    }
+
     private static List<DrainOutcome> drain(TestCluster test, String node) {
         List<DrainOutcome> outcomes = new ArrayList<>();
         DrainListener listener = outcomes::add;
@@ -279,6 +286,28 @@ class FlowsTest {
             // The drain need not wait for rows that nobody wants: grace, system's grace, rounds.
             test.runUntil(() -> !outcomes.isEmpty(), 4);
             assertThat(test.changes("flow.cut")).isEmpty();
+        }
+    }
+
+    /** The helper's worker waits for its reads; nobody tells it of the crash. */
+    @Test
+    void when_aGatewaysNextServerGivesTheNumberOfAFlowThatStillRuns_then_itsQueryIsAnswered() {
+        try (TestCluster test = TestCluster.up(config(TestCluster.V25_4))) {
+            TestClient client = filled(test);
+            knowRanges(client);
+            test.cluster
+                    .node("n3")
+                    .host()
+                    .begin(new HostFault.StalledActor("/user/virtual-clusters/main/kv-client"));
+            client.send(COUNT);
+            test.runFor(0.1);
+            test.cluster.node("n1").crashTenant("main");
+            test.runFor(2);
+            TestClient next = test.client("c2");
+            next.connect("n1", "main");
+            knowRanges(next);
+            count(next);
+            assertThat(test.changes("flow.rerun")).containsExactly("n1 tenant=main code=58C01");
         }
     }
 
