@@ -40,8 +40,6 @@ public final class SimNode {
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
     private Optional<ActorSystem<SystemClusterSupervisor.Command>> process = Optional.empty();
-    /** Told when the process ends before its drain has; absent when no drain is watched. */
-    private Optional<DrainListener> drainListener = Optional.empty();
 
     SimNode(SimCluster cluster, NodeConfig config, Host host, ClusterVersion binary) {
         this.sim = cluster.simulation();
@@ -194,7 +192,6 @@ public final class SimNode {
             sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
             return;
         }
-        drainListener = Optional.of(listener);
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }
 
@@ -261,6 +258,13 @@ public final class SimNode {
     }
 
     /**
+     * Tells once, as a control event, that the process that runs has ended; nothing if none runs.
+     */
+    public void onProcessEnd(Runnable gone) {
+        process.ifPresent(running -> unanswered.add(gone));
+    }
+
+    /**
      * Runs an actor in the node's process that is no part of it, as somebody does who has broken
      * in. Nothing happens when no process runs.
      *
@@ -291,18 +295,17 @@ public final class SimNode {
         process = Optional.empty();
         unanswered.forEach(gone -> sim.after(0, gone));
         unanswered.clear();
-        Optional<DrainListener> waiting = drainListener;
-        drainListener = Optional.empty();
-        waiting.ifPresent(listener ->
-                sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name()))));
     }
 
     /** Brings a drain's news from the node's actor to a control event. */
     private final class OutsideListener implements DrainListener {
         private final DrainListener listener;
+        private final Consumer<DrainOutcome> ended;
 
         OutsideListener(DrainListener listener) {
             this.listener = listener;
+            this.ended = await(
+                    listener::onEnd, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
         }
 
         @Override
@@ -312,8 +315,7 @@ public final class SimNode {
 
         @Override
         public void onEnd(DrainOutcome outcome) {
-            drainListener = Optional.empty();
-            sim.after(0, () -> listener.onEnd(outcome));
+            ended.accept(outcome);
         }
     }
 }

@@ -93,16 +93,15 @@ final class AdminVerbs {
         });
     }
 
-    /** What is the same when done twice is sent to another node, as soon as one is up. */
     private void runAgainIfLost(String virtualCluster, String statement, Firing firing) {
-        run(virtualCluster, statement, Optional.empty(), firing, lost -> {
-            firing.progress()
-                    .note("step " + firing.step().id() + ": " + lost.message()
-                            + "; it is sent again");
-            waiting.until(
-                    () -> world.clusters().of(virtualCluster).operatorsNode().isPresent(),
-                    () -> runAgainIfLost(virtualCluster, statement, firing));
-        });
+        waiting.forOperatorsNode(
+                world.clusters().of(virtualCluster),
+                again -> run(virtualCluster, statement, Optional.empty(), firing, lost -> {
+                    firing.progress()
+                            .note("step " + firing.step().id() + ": " + lost.message()
+                                    + "; it is sent again");
+                    again.run();
+                }));
     }
 
     /**

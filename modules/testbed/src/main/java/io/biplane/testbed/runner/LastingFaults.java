@@ -184,11 +184,16 @@ final class LastingFaults {
                         .filter(node -> ended.danger() == Danger.CLOCKS
                                 || ended.endangered().contains(node.name()))
                         .toList();
+        String why = "fault " + stepId + " is over";
+        if (ended.danger() == Danger.DISKS) {
+            selfEnded.bringBackLate(
+                    ended.endangered(),
+                    machine -> stillEndangered().contains(machine),
+                    why,
+                    ended.firing().progress());
+        }
         selfEnded.bringBack(
-                back,
-                "fault " + stepId + " is over",
-                ended.firing().progress(),
-                ended.firing().progress()::complete);
+                back, why, ended.firing().progress(), ended.firing().progress()::complete);
     }
 
     private List<String> stillEndangered() {

@@ -224,18 +224,12 @@ final class NodeVerbs {
                         () -> setMembership(cluster, node, Membership.DECOMMISSIONED, done)));
     }
 
-    /** An administrator whose node is gone asks another one, as soon as one is up. */
     private void setMembership(
             SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
-        waiting.until(
-                () -> cluster.operatorsNode().isPresent(),
-                () -> cluster.setMembership(node, membership, isStored -> {
-                    if (isStored) {
-                        stored.run();
-                    } else {
-                        setMembership(cluster, node, membership, stored);
-                    }
-                }));
+        waiting.forOperatorsNode(
+                cluster,
+                again -> cluster.setMembership(
+                        node, membership, isStored -> (isStored ? stored : again).run()));
     }
 
     void upgrade(ProcessVerb.UpgradeBinary upgrade, Firing firing) {

@@ -3,11 +3,13 @@ package io.biplane.testbed.runner;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Nodes whose processes ended themselves, over their clocks or over disks that hang. Nobody starts
  * such a process by itself, as no operator's tool would: it stays down until {@code restart}, until
- * the fault that was in force when it ended is over, or until {@code heal}.
+ * the fault that was in force when it ended is over, or until {@code heal}; one that a fault ends
+ * when that is over already comes back at once.
  */
 final class SelfEnded {
     private final World world;
@@ -24,6 +26,30 @@ final class SelfEnded {
                 .filter(node -> node.endedItselfSince(atNanos) && !node.isRunning())
                 .filter(node -> !leftOut.contains(node.name()))
                 .toList();
+    }
+
+    /**
+     * A process may learn late of what a fault has done: a write that found no room is answered
+     * when the disk hangs no more, or the pause is over. Who ends itself then is started again.
+     *
+     * @param machines on which a fault has just ended; only the processes that run now are meant
+     * @param isEndangered whether another fault is in force on a machine, whose end will see to it
+     */
+    void bringBackLate(
+            List<String> machines,
+            Predicate<String> isEndangered,
+            String why,
+            VerbExecutor.Progress progress) {
+        for (String machine : machines) {
+            SimNode node = world.clusters().node(machine);
+            node.onProcessEnd(() -> {
+                if (node.endedItself().isPresent()
+                        && !node.isRunning()
+                        && !isEndangered.test(machine)) {
+                    bringBack(List.of(node), why, progress, () -> {});
+                }
+            });
+        }
     }
 
     /** Starts them; goes on once each serves, or has ended again. */

@@ -1,8 +1,10 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Waits, in virtual time, for something outside to become true. */
 final class Waiting {
@@ -25,5 +27,17 @@ final class Waiting {
         } else {
             simulation.after(POLL_NANOS, () -> until(condition, then));
         }
+    }
+
+    /**
+     * An administrator asks as soon as a node is up, and another one if that is gone before it
+     * answers; for what is the same when done twice.
+     *
+     * @param ask is given what asks again
+     */
+    void forOperatorsNode(SimCluster cluster, Consumer<Runnable> ask) {
+        until(
+                () -> cluster.operatorsNode().isPresent(),
+                () -> ask.accept(() -> forOperatorsNode(cluster, ask)));
     }
 }
