@@ -94,7 +94,8 @@ final class SwarmRunner {
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
-            SwarmConsole console = new SwarmConsole(environment.out(), options());
+            SwarmConsole console =
+                    new SwarmConsole(environment.out(), environment.err(), options());
             console.started(none);
             Cost cost = new Cost();
             Watch watch = new Watch(none, folder, console, startedAt);

@@ -23,13 +23,19 @@ import java.util.stream.Collectors;
 public final class SwarmConsole {
     private static final int SEEDS_NAMED_MAX = 10;
 
+    /** Between two rows of progress where no line moves, as in a build's log. Our choice. */
+    private static final long PROGRESS_ROW_NANOS = 60_000_000_000L;
+
     private final PrintStream out;
+    private final PrintStream log;
     private final LiveConsole.Options options;
     private boolean isProgressShown;
+    private long progressRowAtNanos;
 
-    /** A console for results on {@code out}. */
-    public SwarmConsole(PrintStream out, LiveConsole.Options options) {
+    /** A console for results on {@code out}, and rows of progress on {@code log}. */
+    public SwarmConsole(PrintStream out, PrintStream log, LiveConsole.Options options) {
         this.out = out;
+        this.log = log;
         this.options = options;
     }
 
@@ -68,15 +74,20 @@ public final class SwarmConsole {
         };
     }
 
-    /** Says on the terminal, if there is one, how far it is. */
+    /** Says how far it is: on the terminal if there is one, else in a row each minute. */
     public void progress(int done, int wanted, int broken, long wallNanos) {
-        options.progress().ifPresent(terminal -> {
-            terminal.print("\r\u001b[2K" + done + " of " + wanted + " runs"
-                    + (broken == 0 ? "" : ", " + broken + " broken")
-                    + Rows.format(", %.0f s", wallNanos / 1e9));
+        String text =
+                done + " of " + wanted + " runs" + (broken == 0 ? "" : ", " + broken + " broken")
+                        + Rows.format(", %.0f s", wallNanos / 1e9);
+        if (options.progress().isPresent()) {
+            PrintStream terminal = options.progress().get();
+            terminal.print("\r\u001b[2K" + text);
             terminal.flush();
             isProgressShown = true;
-        });
+        } else if (options.rows() && wallNanos - progressRowAtNanos >= PROGRESS_ROW_NANOS) {
+            progressRowAtNanos = wallNanos;
+            log.println("so far   " + text);
+        }
     }
 
     /** Prints what came out. */
