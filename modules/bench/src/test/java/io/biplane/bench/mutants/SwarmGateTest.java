@@ -66,10 +66,28 @@ class SwarmGateTest {
                 .contains("HELD  400 of 400 runs");
     }
 
+    /**
+     * Seen to fail with seed 153 of addresses while a node took what was meant for the one before.
+     */
+    @Test
+    @Tag("nightly")
+    void clusters_of_other_shapes_find_none() throws Exception {
+        assertThat(gate(
+                        FILES + "single.yaml",
+                        FILES + "unreplicated.yaml",
+                        FILES + "addresses.yaml",
+                        FILES + "neighbours.yaml",
+                        "--seeds=1..200",
+                        "--class-budget=1",
+                        "--floor=drained=100",
+                        "--floor=replicas_changed=100"))
+                .contains("HELD  800 of 800 runs");
+    }
+
     /** A file that fails by itself finds no bug, and a mend of the product may make it so. */
     @Test
     @Tag("slow")
-    void each_file_for_planted_bugs_holds_without_one() throws Exception {
+    void no_file_for_planted_bugs_is_broken_by_its_first_seed_without_one() throws Exception {
         List<String> arguments = new ArrayList<>(List.of("--seeds=1"));
         for (String floor : List.of("runs", "faults", "sometimes", "served", "canary")) {
             arguments.add("--floor=" + floor + "=0");
