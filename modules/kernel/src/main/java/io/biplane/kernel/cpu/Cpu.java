@@ -27,6 +27,13 @@ public final class Cpu {
     /** Boxes kept for the next tasks: as many as tasks that are usually at work on one machine. */
     private static final int EMPTY_BOXES_MAX = 64;
 
+    /**
+     * Slowed work that takes longer is done in slices of this length, each at the speed of its
+     * beginning, so that it does not outlast its fault. Our choice: the period of Linux's CFS
+     * bandwidth control.
+     */
+    private static final long SLICE_NANOS = 100_000_000L;
+
     private final EventLoop loop;
     private final HostFaults faults;
     private final int cores;
@@ -119,7 +126,7 @@ public final class Cpu {
 
     /**
      * Time for which tasks occupied a core since the machine was made, in nanoseconds; of all cores
-     * together. A task counts whole as soon as it has begun.
+     * together. A task, or a slice of a slowed one, counts whole as soon as it has begun.
      */
     public long busyTotalNanos() {
         return busyTotalNanos;
@@ -169,9 +176,12 @@ public final class Cpu {
         chargedNanos += nanos;
     }
 
-    /** CPU time of the running task so far, at this machine's speed. */
+    /**
+     * CPU time of the running task so far, at this machine's speed; of a slowed one no more than
+     * its first slice, since nobody knows yet how fast the rest will go.
+     */
     public long taskElapsedNanos() {
-        return chargedNanos == 0 ? 0 : scaled(chargedNanos);
+        return chargedNanos == 0 ? 0 : sliceNanos(chargedNanos);
     }
 
     /**
@@ -185,6 +195,11 @@ public final class Cpu {
     private long scaled(long nanos) {
         double factor = slowFactor();
         return factor == 1 ? nanos : (long) (nanos * factor);
+    }
+
+    /** How long the next slice of so much nominal work takes; never less than at full speed. */
+    private long sliceNanos(long workNanos) {
+        return Math.min(scaled(workNanos), Math.max(workNanos, SLICE_NANOS));
     }
 
     /** Runs a task now or when a core is free. */
@@ -214,8 +229,7 @@ public final class Cpu {
         for (int i = 0; i < inProgress.size(); i++) {
             Completion completion = inProgress.get(i);
             if (completion.task == task) {
-                if (!completion.isWantedAgain) {
-                    completion.isWantedAgain = true;
+                if (completion.wantedSinceNanos < 0) {
                     completion.wantedSinceNanos = loop.nowNanos();
                 }
                 return true;
@@ -254,10 +268,11 @@ public final class Cpu {
     }
 
     private void settle(LoopProcess process, Runnable task, Outbox outbox) {
+        long workNanos = chargedNanos;
         long busyNanos = taskElapsedNanos();
-        busyTotalNanos += busyNanos;
         chargedNanos = 0;
         if (!process.isAlive()) {
+            busyTotalNanos += busyNanos;
             return;
         }
         if (busyNanos == 0) {
@@ -271,7 +286,7 @@ public final class Cpu {
         busyCores++;
         Completion completion = new Completion(process, task, outbox);
         inProgress.add(completion);
-        loop.at(loop.nowNanos() + busyNanos, completion);
+        completion.workOn(workNanos);
     }
 
     /** Lets a task's output go; its box is used again unless that failed half-way. */
@@ -290,17 +305,25 @@ public final class Cpu {
         private final Runnable task;
         /** Holds what the task sent; null when that has left already. */
         private final Outbox outbox;
-        /** The same actor has more to do. */
-        private boolean isWantedAgain;
-
-        private long wantedSinceNanos;
+        /** Since when the same actor has more to do; -1 while it has not. */
+        private long wantedSinceNanos = -1;
 
         private long remainingNanos;
+        /** Nominal work that is left when the slice under way is over. */
+        private long workLeftNanos;
 
         Completion(LoopProcess process, Runnable task, Outbox outbox) {
             this.process = process;
             this.task = task;
             this.outbox = outbox;
+        }
+
+        void workOn(long workNanos) {
+            long nanos = sliceNanos(workNanos);
+            workLeftNanos =
+                    nanos == scaled(workNanos) ? 0 : workNanos - (long) (nanos / slowFactor());
+            busyTotalNanos += nanos;
+            loop.at(loop.nowNanos() + nanos, this);
         }
 
         @Override
@@ -310,12 +333,16 @@ public final class Cpu {
                 heldCompletions.add(this);
                 return;
             }
+            if (workLeftNanos > 0) {
+                workOn(workLeftNanos);
+                return;
+            }
             busyCores--;
             inProgress.remove(this);
             if (outbox != null) {
                 release(process, outbox);
             }
-            if (isWantedAgain) {
+            if (wantedSinceNanos >= 0) {
                 queueTimes.resumes(task, wantedSinceNanos);
                 loop.ready(process, task);
             }

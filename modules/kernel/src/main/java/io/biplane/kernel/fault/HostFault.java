@@ -39,7 +39,9 @@ public sealed interface HostFault {
     }
 
     /**
-     * All work takes {@code factor} times as long from the next task on. Several multiply.
+     * All work takes {@code factor} times as long from the next task on. Several multiply. Slowed
+     * work that is under way when the factor changes follows it within 100 ms, or within its
+     * nominal time if that is longer.
      *
      * @param factor 0.001 … 1,000,000; 2 is half as fast
      */

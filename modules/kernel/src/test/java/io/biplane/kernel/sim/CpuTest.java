@@ -180,6 +180,29 @@ class CpuTest {
         assertThat(arrivedAtMillis).containsExactly(31L, 61L);
     }
 
+    /** A task of 10 ms that is done in slices takes as long as in one piece. */
+    @Test
+    void when_theCpuStaysVerySlow_then_workTakesAllItsTime() {
+        Host host = boot(HostSpec.defaults().cores(1).costs(new CostModel(1, 0, 0)));
+        host.begin(new HostFault.SlowCpu(100));
+        offer(host, 1);
+        simulation.runUntil(500 * MS);
+        assertThat(host.cpu().busyTotalNanos()).isBetween(500 * MS, 601 * MS);
+        simulation.runUntil(2000 * MS);
+        assertThat(arrivedAtMillis).containsExactly(1001L);
+    }
+
+    /** Three slices of 100 ms do 0.3 ms of its 10; it would have taken 10 s. */
+    @Test
+    void when_aSlowCpuIsHealed_then_workUnderWayGoesOnAtFullSpeed() {
+        Host host = boot(HostSpec.defaults().cores(1).costs(new CostModel(1, 0, 0)));
+        host.begin(new HostFault.SlowCpu(1000));
+        offer(host, 1);
+        simulation.at(250 * MS, host::heal);
+        simulation.runUntil(20_000 * MS);
+        assertThat(arrivedAtMillis).containsExactly(310L);
+    }
+
     @Test
     void when_theHostIsPaused_then_workInProgressStandsStill() {
         Host host = boot(HostSpec.defaults().cores(1).costs(new CostModel(1, 0, 0)));
