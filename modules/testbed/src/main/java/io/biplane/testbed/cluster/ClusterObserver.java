@@ -92,6 +92,11 @@ final class ClusterObserver {
         node.ifPresent(id -> ids.put(host, id));
     }
 
+    /** A node is where its disk is, also before a process has begun there. */
+    void diskMoved(String from, String to) {
+        id(from).ifPresent(node -> identify(to, node));
+    }
+
     private void identify(String host, NodeId node) {
         ids.values().removeIf(node::equals);
         ids.put(host, node);

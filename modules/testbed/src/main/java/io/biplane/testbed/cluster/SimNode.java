@@ -86,6 +86,7 @@ public final class SimNode {
      */
     public void takeDiskOf(SimNode other) {
         host.takeDiskOf(other.host);
+        cluster.observer().diskMoved(other.name(), name());
         cluster.joins(this);
         cluster.becomesSpare(other);
     }
