@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says why operations took long: picks the slowest of each phase and the one that stood through
@@ -88,10 +89,39 @@ public final class Explainer {
                         silence.fromNanos(),
                         silence.untilNanos(),
                         witness(load, silence)
-                                .map(witness -> beforeAll(witness, silence))
+                                .map(witness -> ofAll(witness, silence))
                                 .orElse(List.of())))));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
         return outages;
+    }
+
+    /**
+     * No operation stands through a silence that outlasts its timeout. One that has seen less than
+     * half of it may know why it began; why it lasted is asked of one that was under way in the
+     * middle of the longer part that is left, and told if another step of the timeline did that.
+     */
+    private List<Cause> ofAll(OperationPath witness, Silences.Silence silence) {
+        List<Cause> chain = beforeAll(witness, silence);
+        if (2 * sharedNanos(witness, silence) >= silence.nanos()) {
+            return chain;
+        }
+        RawSample seen = witness.operation();
+        long middle =
+                seen.dueAtNanos() - silence.fromNanos() > silence.untilNanos() - seen.doneAtNanos()
+                        ? (silence.fromNanos() + seen.dueAtNanos()) / 2
+                        : (seen.doneAtNanos() + silence.untilNanos()) / 2;
+        List<Cause> other = witness(seen.load(), new Silences.Silence(middle, middle + 1))
+                .map(second -> beforeAll(second, silence))
+                .orElse(List.of());
+        if (other.stream()
+                .noneMatch(cause -> cause.kind() == Cause.Kind.STEP && !chain.contains(cause))) {
+            return chain;
+        }
+        boolean isLater = middle > seen.dueAtNanos();
+        return Stream.of(isLater ? chain : other, isLater ? other : chain)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** That operations wait for each other is what an outage is, and not why it is. */
