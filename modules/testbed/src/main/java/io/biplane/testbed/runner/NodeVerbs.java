@@ -262,11 +262,13 @@ final class NodeVerbs {
         inTurn(
                 nodes(firing),
                 0,
-                (node, next) -> drain(
-                        node,
-                        options,
-                        firing,
-                        () -> boot(node, Optional.of(version), firing, next)),
+                (node, next) -> drain(node, options, firing, () -> {
+                    if (isLeft(node)) {
+                        next.run();
+                    } else {
+                        boot(node, Optional.of(version), firing, next);
+                    }
+                }),
                 firing.progress()::complete);
     }
 
@@ -317,9 +319,10 @@ final class NodeVerbs {
             return;
         }
         world.simulation().after(step.forNanos().getAsLong(), () -> {
-            // One that ended itself meanwhile is none of this step's.
-            List<SimNode> gone =
-                    nodes.stream().filter(node -> node.endedItself().isEmpty()).toList();
+            // One that ended itself meanwhile, or has moved, is none of this step's.
+            List<SimNode> gone = nodes.stream()
+                    .filter(node -> node.endedItself().isEmpty() && !isLeft(node))
+                    .toList();
             gone.stream().filter(node -> !node.isRunning()).forEach(SimNode::boot);
             awaitUp(gone, () -> {
                 gone.forEach(node -> judge(node, Optional.empty(), firing));
@@ -328,18 +331,27 @@ final class NodeVerbs {
         });
     }
 
-    /** Goes on once each node serves or refuses to, or none of that happened for too long. */
+    /** Whether its node has gone to another machine: what started here would be a new one. */
+    private boolean isLeft(SimNode machine) {
+        return world.clusters().of(machine.name()).isSpare(machine);
+    }
+
+    /**
+     * Goes on once each node serves, refuses to or has moved, or none of that happened for too
+     * long.
+     */
     void awaitUp(List<SimNode> nodes, Runnable next) {
         long deadline = world.simulation().nowNanos() + BOOT_PATIENCE_NANOS;
         waiting.until(
                 () -> nodes.stream()
-                                .allMatch(
-                                        node -> node.isReady() || node.refusal().isPresent())
+                                .allMatch(node -> node.isReady()
+                                        || node.refusal().isPresent()
+                                        || isLeft(node))
                         || world.simulation().nowNanos() >= deadline,
                 next);
     }
 
-    private static void judge(SimNode node, Optional<Refusal> refusal, Firing firing) {
+    private void judge(SimNode node, Optional<Refusal> refusal, Firing firing) {
         VerbExecutor.Progress progress = firing.progress();
         String name = firing.demand();
         Optional<String> refused = node.refusal();
@@ -353,6 +365,8 @@ final class NodeVerbs {
                     name,
                     refused.map(text -> "refused: " + text)
                             .orElse(node.name() + " was not refused with " + node.binary()));
+        } else if (isLeft(node)) {
+            progress.note("the node of " + node.name() + " has moved meanwhile");
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
         } else if (refused.isPresent()) {
