@@ -182,7 +182,8 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         }
         FlowName name = new FlowName(request.gateway(), request.flow());
         if (workers.containsKey(name)) {
-            // A gateway's next server counts from the beginning, and may not have been missed yet.
+            // A gateway's next server counts from the beginning, while a worker may still be
+            // ending.
             SqlError taken = lost("could not register flow: flow already registered");
             request.replyTo().tell(new FlowProtocol.Failed(request.flow(), taken));
             return this;
@@ -357,7 +358,10 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         setup.nodes().send(node, setup.service(), message);
     }
 
+    /** The streams of a server end with it, also where its process goes on. */
     private Behavior<Command> onPostStop() {
+        sent.forEach(
+                (flow, work) -> send(work.node(), new FlowProtocol.Cancel(flow, setup.self())));
         setup.services().transport().unbind(setup.service());
         return this;
     }

@@ -10,6 +10,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.base.random.Latency;
+import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.trace.TraceEvent;
@@ -83,6 +84,13 @@ class FlowsTest {
         ok(client.execute("SET distsql = 'off'"));
         count(client);
         ok(client.execute("SET distsql = 'always'"));
+    }
+
+    private static ActiveFault stall(TestCluster test, String node, String actor) {
+        return test.cluster
+                .node(node)
+                .host()
+                .begin(new HostFault.StalledActor("/user/virtual-clusters/main/" + actor));
     }
 
     private static List<DrainOutcome> drain(TestCluster test, String node) {
@@ -289,16 +297,13 @@ class FlowsTest {
         }
     }
 
-    /** The helper's worker waits for its reads; nobody tells it of the crash. */
+    /** The helper's worker is stuck, and does not end when it is told to. */
     @Test
     void when_aGatewaysNextServerGivesTheNumberOfAFlowThatStillRuns_then_itsQueryIsAnswered() {
         try (TestCluster test = TestCluster.up(config(TestCluster.V25_4))) {
             TestClient client = filled(test);
             knowRanges(client);
-            test.cluster
-                    .node("n3")
-                    .host()
-                    .begin(new HostFault.StalledActor("/user/virtual-clusters/main/kv-client"));
+            stall(test, "n3", "flows/flow-n1-2");
             client.send(COUNT);
             test.runFor(0.1);
             test.cluster.node("n1").crashTenant("main");
@@ -307,6 +312,46 @@ class FlowsTest {
             next.connect("n1", "main");
             knowRanges(next);
             count(next);
+            assertThat(test.changes("flow.rerun")).containsExactly("n1 tenant=main code=58C01");
+        }
+    }
+
+    @Test
+    void when_aGatewaysServerCrashes_then_itsHelpersStopWorkingForIt() {
+        ClusterConfig hasty = ClusterConfig.of(3, TestCluster.V24_1)
+                .with(VirtualClusterConfig.of("main", 9)
+                        .with("server.shutdown.transactions.timeout", "1s"));
+        try (TestCluster test = TestCluster.up(hasty)) {
+            TestClient client = filled(test);
+            assertThat(flows(client)).isEqualTo(2);
+            ActiveFault stall = stall(test, "n3", "kv-client");
+            client.send(COUNT);
+            test.runFor(0.1);
+            test.cluster.node("n1").crashTenant("main");
+            List<DrainOutcome> outcomes = drain(test, "n3");
+            test.runFor(5);
+            stall.end();
+            test.runUntil(() -> !outcomes.isEmpty(), 30);
+            assertThat(test.changes("flow.cut")).isEmpty();
+        }
+    }
+
+    /** It answers pings from its new address, and knows nothing of the flow there. */
+    @Test
+    void when_theHelperMovesUnderAFlow_then_theEndOfTheOldConnectionEndsTheFlow() {
+        try (TestCluster test = TestCluster.up(config(TestCluster.V25_4))) {
+            TestClient client = filled(test);
+            assertThat(flows(client)).isEqualTo(2);
+            SimNode machine = test.cluster.addNode(NodeConfig.of(4));
+            test.cluster.node("n3").powerOff();
+            client.send(COUNT);
+            // So the gateway hears of the move from others first.
+            test.sim
+                    .network()
+                    .link("n4", "n1", Optional.of(LinkSpec.of(Latency.fixed(1_000_000_000L))));
+            machine.takeDiskOf(test.cluster.node("n3"));
+            machine.boot();
+            test.runUntil(() -> !test.changes("flow.rerun").isEmpty(), 15);
             assertThat(test.changes("flow.rerun")).containsExactly("n1 tenant=main code=58C01");
         }
     }
