@@ -30,13 +30,16 @@ record Shrunk(Amount before, Amount after, int seconds, int replays, List<String
      */
     record Amount(Size size, long decisions) {
         private String text() {
-            return size.operations() + "\t" + size.steps() + "\t" + size.nanos() + "\t" + decisions;
+            return size.operations() + (size.closedLoads() == 0 ? "" : "+" + size.closedLoads())
+                    + "\t" + size.steps() + "\t" + size.nanos() + "\t" + decisions;
         }
 
         private static Amount of(List<String> cells) {
+            String[] load = cells.get(0).split("\\+");
             return new Amount(
                     new Size(
-                            Long.parseLong(cells.get(0)),
+                            Long.parseLong(load[0]),
+                            load.length == 1 ? 0 : Integer.parseInt(load[1]),
                             Integer.parseInt(cells.get(1)),
                             Long.parseLong(cells.get(2))),
                     Long.parseLong(cells.get(3)));
@@ -68,7 +71,11 @@ record Shrunk(Amount before, Amount after, int seconds, int replays, List<String
 
     /** For people: {@code 799 → 1 operations, 9 → 1 steps}. */
     String words() {
-        return before.size().operations() + " → " + after.size().operations() + " operations, "
-                + before.size().steps() + " → " + after.size().steps() + " steps";
+        boolean isOpen = before.size().closedLoads() == 0;
+        return (isOpen
+                        ? before.size().operations() + " → " + after.size().operations()
+                                + " operations"
+                        : before.size().load() + " → " + after.size().load())
+                + ", " + before.size().steps() + " → " + after.size().steps() + " steps";
     }
 }

@@ -69,6 +69,7 @@ final class Shrinker {
                 details();
                 if (!baseline.isOfMany()) {
                     shorterRun();
+                    openLoads();
                     operations();
                     shorterSteps();
                 }
@@ -213,6 +214,15 @@ final class Shrinker {
             found = firstOf(DeltaDebugging.shorter(scenario().horizonNanos()).stream()
                     .map(nanos -> Cuts.until(whole, nanos))
                     .toList());
+        }
+    }
+
+    /** Operations can be left out once they are due by the clock, and not by the answers. */
+    private void openLoads() {
+        for (LoadSpec load : scenario().loads()) {
+            if (Size.isClosed(load)) {
+                firstOf(List.of(Cuts.opened(best, load.name())));
+            }
         }
     }
 

@@ -120,6 +120,26 @@ class ShrinkerTest {
                 .doesNotContain("description", "expect", "cores", "loss", "other");
     }
 
+    /** One fails at the same rate as an open load; the other has to wait for its answers. */
+    @Test
+    void when_loadsAreClosed_then_thoseThatFailAsOpenOnesLoseTheirOperations() throws Exception {
+        String closed = FILE.replace("workload:", "model: closed, workload:");
+        Predicate<Scenario> needs = scenario -> isClosed(scenario, "other")
+                && (isClosed(scenario, "kv") || needsTwoStepsAndAWrite(scenario));
+        Predicate<Scenario> both =
+                needs.and(scenario -> has(scenario, "still") && has(scenario, "moved"));
+
+        Shrunk shrunk = shrink(engine(both, scenario -> false), 1, closed);
+
+        assertThat(Size.of(shrunk.scenario()))
+                .asString()
+                .startsWith("1 operation and 1 closed load, 2 steps");
+    }
+
+    private static boolean isClosed(Scenario scenario, String load) {
+        return scenario.load(load).filter(Size::isClosed).isPresent();
+    }
+
     /** The first and a middle link go; before, each step held on to all that it waited for. */
     @Test
     void when_stepsWaitForEachOther_then_anyOfThemCanGo() throws Exception {

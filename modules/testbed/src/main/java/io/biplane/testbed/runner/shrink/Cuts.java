@@ -237,6 +237,11 @@ public final class Cuts {
 
     // ------------------------------------------------------------------ everything else
 
+    /** The file with a closed load made an open one, which is the default. */
+    public static Tree opened(Tree file, String load) {
+        return Overlay.without(file, List.of(LOAD, load, LoadKeys.MODEL.name()));
+    }
+
     /** Keys, by path, that might say nothing of importance. */
     public static List<List<String>> details(Tree file) {
         List<String> amounts = List.of(

@@ -16,10 +16,11 @@ import java.util.Locale;
  * How much there is in a failing run.
  *
  * @param operations of open loads that are due until it ends
+ * @param closedLoads whose operations depend on the answers, and are not counted
  * @param steps of its timeline, without those that would come later
  * @param nanos virtual time until its end
  */
-public record Size(long operations, int steps, long nanos) {
+public record Size(long operations, int closedLoads, int steps, long nanos) {
     /** One operation of an open load; client and number count from 1. */
     public record Operation(int client, long number) {}
 
@@ -37,7 +38,13 @@ public record Size(long operations, int steps, long nanos) {
                 .filter(step ->
                         !(step.trigger() instanceof StepTrigger.At at && at.atNanos() >= endNanos))
                 .count();
-        return new Size(operations, (int) steps, endNanos);
+        long closed = scenario.loads().stream().filter(Size::isClosed).count();
+        return new Size(operations, (int) closed, (int) steps, endNanos);
+    }
+
+    /** Whether each of its clients waits for an answer before the next operation is due. */
+    public static boolean isClosed(LoadSpec load) {
+        return load.arrivals().model() == Arrivals.Model.CLOSED;
     }
 
     /**
@@ -45,7 +52,7 @@ public record Size(long operations, int steps, long nanos) {
      * operations depend on the answers.
      */
     public static List<Operation> operations(LoadSpec load, long endNanos) {
-        if (load.arrivals().model() == Arrivals.Model.CLOSED) {
+        if (isClosed(load)) {
             return List.of();
         }
         LoadConfig config = Translation.load(load);
@@ -68,16 +75,23 @@ public record Size(long operations, int steps, long nanos) {
                 1, Translation.load(load).dueCount(0, load.arrivals().untilNanos()) + 1);
     }
 
+    /** For people: {@code 3 operations}, {@code 2 closed loads}, or both. */
+    public String load() {
+        if (closedLoads == 0) {
+            return counted(operations, "operation");
+        }
+        return (operations == 0 ? "" : counted(operations, "operation") + " and ")
+                + counted(closedLoads, "closed load");
+    }
+
     /** For people: {@code 3 operations, 1 step, 12.0 s}. */
     @Override
     public String toString() {
         return String.format(
-                Locale.ROOT,
-                "%d operation%s, %d step%s, %.1f s",
-                operations,
-                operations == 1 ? "" : "s",
-                steps,
-                steps == 1 ? "" : "s",
-                nanos / 1e9);
+                Locale.ROOT, "%s, %s, %.1f s", load(), counted(steps, "step"), nanos / 1e9);
+    }
+
+    private static String counted(long count, String thing) {
+        return count + " " + thing + (count == 1 ? "" : "s");
     }
 }
