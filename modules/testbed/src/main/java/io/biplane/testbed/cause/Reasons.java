@@ -1,6 +1,6 @@
 package io.biplane.testbed.cause;
 
-import static io.biplane.testbed.cause.Waits.machine;
+import static io.biplane.testbed.cause.PathWaits.machine;
 
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
@@ -66,7 +66,7 @@ public final class Reasons {
         if (done - due < SLOW_NANOS || path.steps().isEmpty()) {
             return List.of();
         }
-        List<Step> waits = Waits.longestFirst(path.steps());
+        List<Step> waits = PathWaits.longestFirst(path.steps());
         Step most = waits.get(0);
         boolean isLookup = most.part() == Part.ROUTE;
         List<String> ranges = isLookup ? List.of(meta(most)) : ranges(path);
@@ -351,7 +351,7 @@ public final class Reasons {
                 ? "an operation of " + holders.get(0).client() + keys
                 : holders.size() + " earlier operations" + keys + " in turn";
         List<Cause> chain = new ArrayList<>(one(step, Kind.LATCH, who));
-        Step most = Waits.longestFirst(holders.stream()
+        Step most = PathWaits.longestFirst(holders.stream()
                         .flatMap(holder -> holder.steps().stream())
                         .toList())
                 .get(0);

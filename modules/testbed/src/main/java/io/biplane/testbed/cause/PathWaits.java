@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What an operation waited for, from the steps of its path. */
-final class Waits {
-    private Waits() {}
+final class PathWaits {
+    private PathWaits() {}
 
     /**
      * Steps that hang on the same machine, or on the same range, added up and each told as what
@@ -35,7 +35,7 @@ final class Waits {
             groups.remove(Part.MORE.toString());
         }
         return groups.values().stream()
-                .map(Waits::sum)
+                .map(PathWaits::sum)
                 .sorted(Comparator.comparingLong(Step::nanos).reversed())
                 .toList();
     }
