@@ -110,7 +110,7 @@ class PeersSimulationTest {
         }
     }
 
-    /** By the time it arrives its sender has heard of the new node, and greets that one. */
+    /** By the time it arrives the new node has spoken, and the handshake asks for no other. */
     @Test
     void a_promise_that_was_on_its_way_to_the_former_node_does_not_support_the_new_one() {
         try (EdgeCluster cluster = new EdgeCluster(8, 5)) {
@@ -135,8 +135,10 @@ class PeersSimulationTest {
             cluster.boot(new NodeId(6), 5);
             cluster.runSeconds(10);
             assertThat(cluster.node(6).support().current().received().get(first))
-                    .isNotNull()
-                    .isNotEqualTo(support);
+                    .isNull();
+            assertThat(cluster.changes())
+                    .anyMatch(change -> change.startsWith(
+                            "n1 connection.refused n6 client requested node ID n5"));
         }
     }
 }
