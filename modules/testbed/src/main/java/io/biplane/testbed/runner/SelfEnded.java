@@ -33,7 +33,8 @@ final class SelfEnded {
      * when the disk hangs no more, or the pause is over. Who ends itself then is started again.
      *
      * @param machines on which a fault has just ended; only the processes that run now are meant
-     * @param isEndangered whether another fault is in force on a machine, whose end will see to it
+     * @param isEndangered whether a fault that may end a machine's process is in force; its end
+     *     sees to that
      */
     void bringBackLate(
             List<String> machines,
