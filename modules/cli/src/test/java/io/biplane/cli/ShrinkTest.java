@@ -8,6 +8,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,26 @@ class ShrinkTest {
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
         assertThat(replay.run("replay", out.toString())).isEqualTo(1);
         assertThat(replay.out()).contains("kv.unavailable < 2s");
+    }
+
+    /** As an open one it would queue, and might break the bound for that alone. */
+    @Test
+    @Tag("slow")
+    void a_load_stays_closed_when_what_is_broken_is_a_bound() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("closed.yaml"),
+                FAULTS.replace("workload: kv,", "workload: kv, model: closed,"));
+        Session session = new Session();
+
+        session.run(
+                "shrink",
+                file.toString(),
+                "--seed",
+                "1",
+                "--out",
+                "" + folder.resolve("small.yaml"));
+
+        assertThat(session.out()).startsWith("kv.unavailable < 2s with 1 closed load, 1 step, ");
     }
 
     @Test

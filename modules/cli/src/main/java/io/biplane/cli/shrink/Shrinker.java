@@ -9,6 +9,7 @@ import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class Shrinker {
                 details();
                 if (!baseline.isOfMany()) {
                     shorterRun();
-                    openLoads();
+                    openLoads(baseline.failure());
                     operations();
                     shorterSteps();
                 }
@@ -217,8 +218,14 @@ final class Shrinker {
         }
     }
 
-    /** Operations can be left out once they are due by the clock, and not by the answers. */
-    private void openLoads() {
+    /**
+     * Operations can be left out once they are due by the clock, and not by the answers. Then they
+     * queue, too, which may break a bound all by itself.
+     */
+    private void openLoads(FailureClass failure) {
+        if (failure.kind() == FailureClass.Kind.THRESHOLD) {
+            return;
+        }
         for (LoadSpec load : scenario().loads()) {
             if (Size.isClosed(load)) {
                 firstOf(List.of(Cuts.opened(best, load.name())));
