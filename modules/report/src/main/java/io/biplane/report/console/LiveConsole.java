@@ -25,14 +25,11 @@ public final class LiveConsole implements RunObserver {
     /** Rows between two headers, as {@code cockroach workload} has it. */
     private static final int ROWS_PER_HEADER = 20;
 
-    private final PrintStream out;
+    private final Lines lines;
     private final Options options;
 
     /** Rows since the last header; negative: none printed yet. */
     private int rows = -1;
-
-    /** Whether a progress line stands on the terminal and has to be wiped before the next line. */
-    private boolean progressShown;
 
     /** More variants than this are told in a word each, so that all fit into a line. */
     private static final int WHOLE_PROGRESS_MAX = 2;
@@ -84,7 +81,7 @@ public final class LiveConsole implements RunObserver {
 
     /** A console that prints to {@code out}. */
     public LiveConsole(PrintStream out, Options options) {
-        this.out = out;
+        this.lines = new Lines(out, options.progress());
         this.options = options;
     }
 
@@ -263,10 +260,7 @@ public final class LiveConsole implements RunObserver {
         String text = progressByVariant.values().stream()
                 .map(progress -> brief ? progress.briefly() : progress.wholly())
                 .collect(Collectors.joining("   "));
-        PrintStream terminal = options.progress().get();
-        terminal.print("\r\u001b[2K" + text);
-        terminal.flush();
-        progressShown = true;
+        lines.progress(text);
     }
 
     @Override
@@ -276,14 +270,6 @@ public final class LiveConsole implements RunObserver {
 
     /** Prints a line of results, wiping the progress line first. */
     public void line(String text) {
-        if (progressShown) {
-            options.progress().ifPresent(terminal -> {
-                terminal.print("\r\u001b[2K");
-                terminal.flush();
-            });
-            progressShown = false;
-        }
-        out.print(text + "\n");
-        out.flush();
+        lines.print(text);
     }
 }

@@ -26,15 +26,14 @@ public final class SwarmConsole {
     /** Between two rows of progress where no line moves, as in a build's log. Our choice. */
     private static final long PROGRESS_ROW_NANOS = 60_000_000_000L;
 
-    private final PrintStream out;
+    private final Lines lines;
     private final PrintStream log;
     private final LiveConsole.Options options;
-    private boolean isProgressShown;
     private long progressRowAtNanos;
 
     /** A console for results on {@code out}, and rows of progress on {@code log}. */
     public SwarmConsole(PrintStream out, PrintStream log, LiveConsole.Options options) {
-        this.out = out;
+        this.lines = new Lines(out, options.progress());
         this.log = log;
         this.options = options;
     }
@@ -80,10 +79,7 @@ public final class SwarmConsole {
                 done + " of " + wanted + " runs" + (broken == 0 ? "" : ", " + broken + " broken")
                         + Rows.format(", %.0f s", wallNanos / 1e9);
         if (options.progress().isPresent()) {
-            PrintStream terminal = options.progress().get();
-            terminal.print("\r\u001b[2K" + text);
-            terminal.flush();
-            isProgressShown = true;
+            lines.progress(text);
         } else if (options.rows() && wallNanos - progressRowAtNanos >= PROGRESS_ROW_NANOS) {
             progressRowAtNanos = wallNanos;
             log.println("so far   " + text);
@@ -214,14 +210,6 @@ public final class SwarmConsole {
 
     /** Prints a line. */
     public void line(String text) {
-        if (isProgressShown) {
-            options.progress().ifPresent(terminal -> {
-                terminal.print("\r\u001b[2K");
-                terminal.flush();
-            });
-            isProgressShown = false;
-        }
-        out.print(text + "\n");
-        out.flush();
+        lines.print(text);
     }
 }

@@ -27,17 +27,16 @@ public final class SweepConsole {
     /** Seeds that are named; the files have all. */
     private static final int SEEDS_NAMED_MAX = 10;
 
-    private final PrintStream out;
+    private final Lines lines;
     private final LiveConsole.Options options;
     private boolean isHeaderPrinted;
-    private boolean isProgressShown;
 
     /**
      * A console for results on {@code out}; where there is a progress line, only rows of seeds that
      * did not pass are printed.
      */
     public SweepConsole(PrintStream out, LiveConsole.Options options) {
-        this.out = out;
+        this.lines = new Lines(out, options.progress());
         this.options = options;
     }
 
@@ -82,15 +81,11 @@ public final class SweepConsole {
 
     /** Says on the terminal, if there is one, how far it is. */
     public void progress(int done, int total, int notPassed, long wallNanos) {
-        options.progress().ifPresent(terminal -> {
-            String left = done == 0
-                    ? ""
-                    : Rows.format(", about %.0f s left", wallNanos / 1e9 / done * (total - done));
-            terminal.print("\r\u001b[2K" + done + " of " + total + " seeds"
-                    + (notPassed == 0 ? "" : ", " + notPassed + " not passed") + left);
-            terminal.flush();
-            isProgressShown = true;
-        });
+        String left = done == 0
+                ? ""
+                : Rows.format(", about %.0f s left", wallNanos / 1e9 / done * (total - done));
+        lines.progress(done + " of " + total + " seeds"
+                + (notPassed == 0 ? "" : ", " + notPassed + " not passed") + left);
     }
 
     /** Prints what came out. */
@@ -253,14 +248,6 @@ public final class SweepConsole {
 
     /** Prints a line. */
     public void line(String text) {
-        if (isProgressShown) {
-            options.progress().ifPresent(terminal -> {
-                terminal.print("\r\u001b[2K");
-                terminal.flush();
-            });
-            isProgressShown = false;
-        }
-        out.print(text + "\n");
-        out.flush();
+        lines.print(text);
     }
 }
