@@ -64,9 +64,6 @@ final class RaftTransport {
     void deliver(RaftEnvelope envelope, Replicas replicas) {
         List<RaftMessage> run = new ArrayList<>();
         RangeId runRange = null;
-        if (!isForThisNode(envelope)) {
-            return;
-        }
         for (RaftEnvelope.Item item : envelope.items()) {
             boolean continues =
                     item.message() instanceof Outgoing.Raft && item.range().equals(runRange);
@@ -84,15 +81,6 @@ final class RaftTransport {
         if (!run.isEmpty()) {
             step(replicas, runRange, envelope.from(), run);
         }
-    }
-
-    /**
-     * A new node at an old address must not answer for the one before: it would vote again where
-     * that one has voted. All items are for one node.
-     */
-    private boolean isForThisNode(RaftEnvelope envelope) {
-        return envelope.items().isEmpty()
-                || envelope.items().get(0).message().to().equals(setup.self());
     }
 
     private static void deliver(Replicas replicas, NodeId from, RaftEnvelope.Item item) {
