@@ -47,6 +47,13 @@ class FlowsTest {
         return ClusterConfig.of(3, version).with(VirtualClusterConfig.of("main", 9));
     }
 
+    /** A drain waits one second for flows. */
+    private static ClusterConfig hastyDrains() {
+        return ClusterConfig.of(3, TestCluster.V24_1)
+                .with(VirtualClusterConfig.of("main", 9)
+                        .with("server.shutdown.transactions.timeout", "1s"));
+    }
+
     /**
      * A table over nine ranges whose leases are spread over three nodes, and a warm client on n1.
      */
@@ -187,10 +194,7 @@ class FlowsTest {
     /** Source of the wait and the cut: cockroach#82752. */
     @Test
     void when_aFlowOutlastsTheWait_then_itIsCutAndTheQueryRunsAgainOnItsGateway() {
-        ClusterConfig slow = ClusterConfig.of(3, TestCluster.V24_1)
-                .with(VirtualClusterConfig.of("main", 9)
-                        .with("server.shutdown.transactions.timeout", "1s"));
-        try (TestCluster test = TestCluster.up(slow)) {
+        try (TestCluster test = TestCluster.up(hastyDrains())) {
             TestClient client = filled(test);
             assertThat(flows(client)).isEqualTo(2);
             // Set-up and credit travel 1.5 s, rows do not: the worker waits from 1.5 s to 3 s.
@@ -318,10 +322,7 @@ class FlowsTest {
 
     @Test
     void when_aGatewaysServerCrashes_then_itsHelpersStopWorkingForIt() {
-        ClusterConfig hasty = ClusterConfig.of(3, TestCluster.V24_1)
-                .with(VirtualClusterConfig.of("main", 9)
-                        .with("server.shutdown.transactions.timeout", "1s"));
-        try (TestCluster test = TestCluster.up(hasty)) {
+        try (TestCluster test = TestCluster.up(hastyDrains())) {
             TestClient client = filled(test);
             assertThat(flows(client)).isEqualTo(2);
             ActiveFault stall = stall(test, "n3", "kv-client");
