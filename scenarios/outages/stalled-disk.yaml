@@ -23,9 +23,7 @@ timeline:
   - { at: 4s, id: short, disk_stall: { node: leaseholder(main.kv) }, for: 2s }
   - { at: 10s, id: long, disk_stall: { node: leaseholder(main.kv) }, for: 22s }
 
-horizon: 45s
-
-lockstep: true
+horizon: 48s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]

@@ -51,6 +51,8 @@ final class ClusterObserver {
         String endedItself = "";
         /** When it did. */
         long endedAtNanos;
+        /** Whether it did over its disk, and not over its clock. */
+        boolean hasEndedOverDisk;
 
         int sessions;
     }
@@ -147,6 +149,7 @@ final class ClusterObserver {
             view.refusal = "";
         } else if (change instanceof NodeChange.EndedOverClock ended) {
             endedItself(view, atNanos, ended.reason());
+            view.hasEndedOverDisk = false;
         } else if (change instanceof NodeChange.NodeDrainEntered) {
             view.isDraining = true;
         } else if (change instanceof NodeChange.DrainDone) {
@@ -155,6 +158,7 @@ final class ClusterObserver {
             view.refusal = refused.reason();
         } else if (change instanceof NodeChange.EndedOverDisk ended && ended.isPassing()) {
             endedItself(view, atNanos, ended.reason());
+            view.hasEndedOverDisk = true;
         } else if (change instanceof NodeChange.EndedOverDisk ended) {
             view.refusal = ended.reason();
         } else if (change instanceof NodeChange.DiskRefused refused) {

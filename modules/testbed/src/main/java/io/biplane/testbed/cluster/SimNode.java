@@ -36,10 +36,28 @@ public final class SimNode {
     private final Host host;
     /** Who waits for an answer of the process: what to do for each if it ends first. */
     private final List<Runnable> unanswered = new ArrayList<>();
+    /** Who is told if the process ends itself over its disk. */
+    private final List<Runnable> toldOfDisk = new ArrayList<>();
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
     private Optional<ActorSystem<SystemClusterSupervisor.Command>> process = Optional.empty();
+    /** Goes with the disk. */
+    private Location location = new Location(this);
+
+    /** Where a node is, also after it has moved: on the machine that has its disk. */
+    public static final class Location {
+        private SimNode machine;
+
+        private Location(SimNode machine) {
+            this.machine = machine;
+        }
+
+        /** At this instant. */
+        public SimNode machine() {
+            return machine;
+        }
+    }
 
     SimNode(SimCluster cluster, NodeConfig config, Host host, ClusterVersion binary) {
         this.sim = cluster.simulation();
@@ -89,6 +107,14 @@ public final class SimNode {
         cluster.observer().diskMoved(other.name(), name());
         cluster.joins(this);
         cluster.becomesSpare(other);
+        location = other.location;
+        location.machine = this;
+        other.location = new Location(other);
+    }
+
+    /** For who means the node that is here now, and acts on it later. */
+    public Location location() {
+        return location;
     }
 
     /** The machine: pause, resume, disk, clock, CPU. */
@@ -259,10 +285,11 @@ public final class SimNode {
     }
 
     /**
-     * Tells once, as a control event, that the process that runs has ended; nothing if none runs.
+     * Tells, as a control event, if the process that runs ends itself over a disk that hangs or is
+     * full; nothing if it ends otherwise, or none runs.
      */
-    public void onProcessEnd(Runnable gone) {
-        process.ifPresent(running -> unanswered.add(gone));
+    public void onEndOverDisk(Runnable gone) {
+        process.ifPresent(running -> toldOfDisk.add(gone));
     }
 
     /**
@@ -296,6 +323,10 @@ public final class SimNode {
         process = Optional.empty();
         unanswered.forEach(gone -> sim.after(0, gone));
         unanswered.clear();
+        if (hasEndedItself() && cluster.observer().view(name()).hasEndedOverDisk) {
+            toldOfDisk.forEach(gone -> sim.after(0, gone));
+        }
+        toldOfDisk.clear();
     }
 
     /** Brings a drain's news from the node's actor to a control event. */

@@ -187,16 +187,13 @@ final class LastingFaults {
         String why = "fault " + stepId + " is over";
         if (ended.danger() == Danger.DISKS) {
             selfEnded.bringBackLate(
-                    ended.endangered(), this::isEndangered, why, ended.firing().progress());
+                    ended.endangered(),
+                    machine -> stillEndangered().contains(machine),
+                    why,
+                    ended.firing().progress());
         }
         selfEnded.bringBack(
                 back, why, ended.firing().progress(), ended.firing().progress()::complete);
-    }
-
-    /** Wrong clocks may end a node whose own is right. */
-    private boolean isEndangered(String machine) {
-        return stillEndangered().contains(machine)
-                || lasting.values().stream().anyMatch(fault -> fault.danger() == Danger.CLOCKS);
     }
 
     private List<String> stillEndangered() {

@@ -13,6 +13,7 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.SimNode.Location;
 import io.biplane.testbed.hostile.Intruder;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
@@ -60,24 +61,21 @@ final class NodeVerbs {
     }
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
-        List<SimNode> nodes = nodes(firing);
-        nodes.forEach(SimNode::kill);
-        bringBack(nodes, firing);
+        nodes(firing).forEach(SimNode::kill);
+        bringBack(locations(firing), firing);
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
-        List<SimNode> nodes = nodes(firing);
-        nodes.forEach(SimNode::powerOff);
-        bringBack(nodes, firing);
+        nodes(firing).forEach(SimNode::powerOff);
+        bringBack(locations(firing), firing);
     }
 
     void wipe(ProcessVerb.Wipe verb, Firing firing) {
-        List<SimNode> nodes = nodes(firing);
-        for (SimNode node : nodes) {
+        for (SimNode node : nodes(firing)) {
             node.kill();
             node.wipe();
         }
-        bringBack(nodes, firing);
+        bringBack(locations(firing), firing);
     }
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
@@ -90,7 +88,7 @@ final class NodeVerbs {
         String name = world.addressOf(verb.virtualCluster());
         firing.progress().awaits("the statement was not answered");
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
                 (node, next) -> {
                     if (!node.isRunning()) {
@@ -114,7 +112,7 @@ final class NodeVerbs {
         Intruder intruder = new Intruder(clusters.of(verb.virtualCluster()));
         firing.progress().awaits("nobody answered the hostile client");
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
                 (node, next) -> intruder.attack(
                         node,
@@ -137,14 +135,14 @@ final class NodeVerbs {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
                 (node, next) -> drain(node, options, firing, next),
                 firing.progress()::complete);
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
-        List<SimNode> nodes = nodes(firing);
+        List<Location> nodes = locations(firing);
         inTurn(
                 nodes,
                 0,
@@ -154,7 +152,7 @@ final class NodeVerbs {
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
                 (node, next) -> boot(node, restart.version(), firing, next),
                 firing.progress()::complete);
@@ -162,7 +160,7 @@ final class NodeVerbs {
 
     void addNode(ProcessVerb.AddNode verb, Firing firing) {
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
                 (node, next) -> boot(
                         node,
@@ -244,12 +242,17 @@ final class NodeVerbs {
         return firing.nodes().stream().map(world.clusters()::node).toList();
     }
 
+    /** A step that takes time follows its nodes when they move. */
+    private List<Location> locations(Firing firing) {
+        return nodes(firing).stream().map(SimNode::location).toList();
+    }
+
     /** One thing for each node, the next when the last is done. */
-    private void inTurn(List<SimNode> nodes, int from, Each each, Runnable done) {
+    private void inTurn(List<Location> nodes, int from, Each each, Runnable done) {
         if (from == nodes.size()) {
             done.run();
         } else {
-            each.act(nodes.get(from), () -> inTurn(nodes, from + 1, each, done));
+            each.act(nodes.get(from).machine(), () -> inTurn(nodes, from + 1, each, done));
         }
     }
 
@@ -260,15 +263,16 @@ final class NodeVerbs {
     private void replaceBinaries(ClusterVersion version, Firing firing) {
         DrainOptions options = DrainOptions.DEFAULT.withShutdown();
         inTurn(
-                nodes(firing),
+                locations(firing),
                 0,
-                (node, next) -> drain(node, options, firing, () -> {
-                    if (isLeft(node)) {
-                        next.run();
-                    } else {
-                        boot(node, Optional.of(version), firing, next);
-                    }
-                }),
+                (node, next) -> {
+                    Location location = node.location();
+                    drain(
+                            node,
+                            options,
+                            firing,
+                            () -> boot(location.machine(), Optional.of(version), firing, next));
+                },
                 firing.progress()::complete);
     }
 
@@ -300,8 +304,9 @@ final class NodeVerbs {
     private void boot(
             SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
         node.restart(version.orElse(node.binary()));
-        awaitUp(List.of(node), () -> {
-            judge(node, firing.step().verb().refusal(), firing);
+        Location location = node.location();
+        awaitUp(List.of(location), () -> {
+            judge(location.machine(), firing.step().verb().refusal(), firing);
             next.run();
         });
     }
@@ -311,7 +316,7 @@ final class NodeVerbs {
      * that lack each other's quorum would wait for ever if they came one by one. Without
      * {@code for} they stay down and the step is complete.
      */
-    private void bringBack(List<SimNode> nodes, Firing firing) {
+    private void bringBack(List<Location> nodes, Firing firing) {
         TimelineStep step = firing.step();
         VerbExecutor.Progress progress = firing.progress();
         if (step.forNanos().isEmpty()) {
@@ -319,34 +324,29 @@ final class NodeVerbs {
             return;
         }
         world.simulation().after(step.forNanos().getAsLong(), () -> {
-            // One that ended itself meanwhile, or has moved, is none of this step's.
-            List<SimNode> gone = nodes.stream()
-                    .filter(node -> node.endedItself().isEmpty() && !isLeft(node))
+            // One that ended itself meanwhile is none of this step's.
+            List<Location> gone = nodes.stream()
+                    .filter(node -> node.machine().endedItself().isEmpty())
                     .toList();
-            gone.stream().filter(node -> !node.isRunning()).forEach(SimNode::boot);
+            gone.stream()
+                    .map(Location::machine)
+                    .filter(node -> !node.isRunning())
+                    .forEach(SimNode::boot);
             awaitUp(gone, () -> {
-                gone.forEach(node -> judge(node, Optional.empty(), firing));
+                gone.forEach(node -> judge(node.machine(), Optional.empty(), firing));
                 progress.complete();
             });
         });
     }
 
-    /** Whether its node has gone to another machine: what started here would be a new one. */
-    private boolean isLeft(SimNode machine) {
-        return world.clusters().of(machine.name()).isSpare(machine);
-    }
-
-    /**
-     * Goes on once each node serves, refuses to or has moved, or none of that happened for too
-     * long.
-     */
-    void awaitUp(List<SimNode> nodes, Runnable next) {
+    /** Goes on once each node serves or refuses to, or neither happened for too long. */
+    void awaitUp(List<Location> nodes, Runnable next) {
         long deadline = world.simulation().nowNanos() + BOOT_PATIENCE_NANOS;
         waiting.until(
                 () -> nodes.stream()
-                                .allMatch(node -> node.isReady()
-                                        || node.refusal().isPresent()
-                                        || isLeft(node))
+                                .map(Location::machine)
+                                .allMatch(
+                                        node -> node.isReady() || node.refusal().isPresent())
                         || world.simulation().nowNanos() >= deadline,
                 next);
     }
@@ -365,8 +365,6 @@ final class NodeVerbs {
                     name,
                     refused.map(text -> "refused: " + text)
                             .orElse(node.name() + " was not refused with " + node.binary()));
-        } else if (isLeft(node)) {
-            progress.note("the node of " + node.name() + " has moved meanwhile");
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
         } else if (refused.isPresent()) {

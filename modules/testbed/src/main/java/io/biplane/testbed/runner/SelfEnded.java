@@ -33,20 +33,17 @@ final class SelfEnded {
      * when the disk hangs no more, or the pause is over. Who ends itself then is started again.
      *
      * @param machines on which a fault has just ended; only the processes that run now are meant
-     * @param isEndangered whether a fault that may end a machine's process is in force; its end
-     *     sees to that
+     * @param isUnderAnother whether a machine has another such fault in force, whose end sees to it
      */
     void bringBackLate(
             List<String> machines,
-            Predicate<String> isEndangered,
+            Predicate<String> isUnderAnother,
             String why,
             VerbExecutor.Progress progress) {
         for (String machine : machines) {
             SimNode node = world.clusters().node(machine);
-            node.onProcessEnd(() -> {
-                if (node.endedItself().isPresent()
-                        && !node.isRunning()
-                        && !isEndangered.test(machine)) {
+            node.onEndOverDisk(() -> {
+                if (!node.isRunning() && !isUnderAnother.test(machine)) {
                     bringBack(List.of(node), why, progress, () -> {});
                 }
             });
@@ -63,6 +60,6 @@ final class SelfEnded {
             progress.note(node.name() + " is started again: " + why);
             node.boot();
         }
-        nodes.awaitUp(ended, next);
+        nodes.awaitUp(ended.stream().map(SimNode::location).toList(), next);
     }
 }
