@@ -11,9 +11,6 @@ import java.util.stream.Collectors;
 
 /** What was found of a catalogue's bugs, for people: the table, and the stories it points to. */
 record FindingPages(Findings findings, List<PlantedBug> catalogue) {
-    /** Of fewer steps four fifths cannot go, if the failure needs one. */
-    private static final int STEPS_MANY = 5;
-
     static final String TABLE = "table.md";
     static final String STORIES = "stories.md";
 
@@ -83,12 +80,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
                 + "|---|---|---|\n"
                 + gone("operations", all, amount -> amount.size().operations())
                 + gone("steps", all, amount -> amount.size().steps())
-                + gone(
-                        "steps, of runs with " + STEPS_MANY + " or more",
-                        all.stream()
-                                .filter(each -> each.before().size().steps() >= STEPS_MANY)
-                                .toList(),
-                        amount -> amount.size().steps())
+                + gone("faults among them", all, Shrunk.Amount::faults)
                 + gone("decisions", all, Shrunk.Amount::decisions)
                 + gone("virtual time", all, amount -> amount.size().nanos())
                 + String.format(

@@ -1,5 +1,7 @@
 package io.biplane.bench.mutants;
 
+import io.biplane.cli.flags.CommandFailure;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.Optional;
 final class Findings {
     private static final String LINES = "findings.tsv";
     private static final String SHRUNK = "shrunk.tsv";
+    private static final String SHRUNK_HEAD = "bug\t" + Shrunk.HEAD;
 
     private final Path folder;
     private final Map<String, Finding> byBug = new LinkedHashMap<>();
@@ -26,14 +29,18 @@ final class Findings {
         this.folder = folder;
     }
 
-    /** What a folder has; nothing when it is new. */
+    /**
+     * What a folder has; nothing when it is new.
+     *
+     * @throws CommandFailure when its files have other columns than this build writes
+     */
     static Findings in(Path folder) throws IOException {
         Findings findings = new Findings(folder);
-        for (String line : rows(folder.resolve(LINES))) {
+        for (String line : rows(folder.resolve(LINES), Finding.HEAD)) {
             Finding finding = Finding.parse(line);
             findings.byBug.put(finding.bug(), finding);
         }
-        for (String line : rows(folder.resolve(SHRUNK))) {
+        for (String line : rows(folder.resolve(SHRUNK), SHRUNK_HEAD)) {
             String[] cells = line.split("\t", 2);
             findings.byBug.computeIfPresent(
                     cells[0], (bug, finding) -> finding.with(Shrunk.parse(cells[1])));
@@ -41,12 +48,14 @@ final class Findings {
         return findings;
     }
 
-    private static List<String> rows(Path file) throws IOException {
-        return Files.exists(file)
-                ? Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                        .skip(1)
-                        .toList()
-                : List.of();
+    private static List<String> rows(Path file, String head) throws IOException {
+        List<String> lines =
+                Files.exists(file) ? Files.readAllLines(file, StandardCharsets.UTF_8) : List.of();
+        if (!lines.isEmpty() && !lines.get(0).equals(head)) {
+            throw CommandFailure.usage(
+                    file + " has the columns of another build; remove it, or give another --out");
+        }
+        return lines.stream().skip(1).toList();
     }
 
     /** What is known of a bug. */
@@ -62,7 +71,7 @@ final class Findings {
     void add(Finding finding, List<PlantedBug> catalogue) throws IOException {
         byBug.put(finding.bug(), finding);
         List<String> lines = new ArrayList<>(List.of(Finding.HEAD));
-        List<String> shrunk = new ArrayList<>(List.of("bug\t" + Shrunk.HEAD));
+        List<String> shrunk = new ArrayList<>(List.of(SHRUNK_HEAD));
         catalogue.stream().flatMap(bug -> of(bug).stream()).forEach(each -> {
             lines.add(each.text());
             each.shrunk().ifPresent(small -> shrunk.add(each.bug() + "\t" + small.text()));

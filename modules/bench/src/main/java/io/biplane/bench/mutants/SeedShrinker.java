@@ -51,7 +51,10 @@ record SeedShrinker(Judge judge, LongSupplier processorNanos) {
     private Shrunk.Amount amount(Scenario scenario, Size size) {
         DrawCounts counts = new DrawCounts();
         SeedRun.measure(judge.engine(), judge.header(scenario), () -> false, counts);
-        return new Shrunk.Amount(size, counts.until(size.nanos()));
+        long faults = Size.steps(scenario, size.nanos()).stream()
+                .filter(step -> step.verb().facts().fault())
+                .count();
+        return new Shrunk.Amount(size, counts.until(size.nanos()), faults);
     }
 
     /** How many decisions a run had made at each instant at which it told how far it is. */

@@ -17,21 +17,22 @@ record Shrunk(Amount before, Amount after, int seconds, int replays, List<String
     static final int REPLAYS = 20;
 
     /** Of the cells of {@link #text}. */
-    static final String HEAD = "operations\tsteps\tnanos\tdecisions\toperations left\tsteps left"
-            + "\tnanos left\tdecisions left\ts\treplays\tstory";
+    static final String HEAD = "operations\tsteps\tnanos\tdecisions\tfaults\toperations left"
+            + "\tsteps left\tnanos left\tdecisions left\tfaults left\ts\treplays\tstory";
 
-    private static final int AMOUNT_CELLS = 4;
+    private static final int AMOUNT_CELLS = 5;
     private static final int FIGURE_CELLS = 2 * AMOUNT_CELLS + 2;
 
     /**
      * How much there is in a run.
      *
      * @param decisions draws of all streams from the run's zero on
+     * @param faults those of its steps in which something goes wrong, as a swarm counts them
      */
-    record Amount(Size size, long decisions) {
+    record Amount(Size size, long decisions, long faults) {
         private String text() {
             return size.operations() + (size.closedLoads() == 0 ? "" : "+" + size.closedLoads())
-                    + "\t" + size.steps() + "\t" + size.nanos() + "\t" + decisions;
+                    + "\t" + size.steps() + "\t" + size.nanos() + "\t" + decisions + "\t" + faults;
         }
 
         private static Amount of(List<String> cells) {
@@ -42,7 +43,8 @@ record Shrunk(Amount before, Amount after, int seconds, int replays, List<String
                             load.length == 1 ? 0 : Integer.parseInt(load[1]),
                             Integer.parseInt(cells.get(1)),
                             Long.parseLong(cells.get(2))),
-                    Long.parseLong(cells.get(3)));
+                    Long.parseLong(cells.get(3)),
+                    Long.parseLong(cells.get(4)));
         }
     }
 

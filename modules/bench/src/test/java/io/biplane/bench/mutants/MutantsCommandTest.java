@@ -75,6 +75,7 @@ class MutantsCommandTest {
         assertThat(folder.resolve("table.md"))
                 .content()
                 .contains("[120 → 1 operations, 1 → 1 steps](stories.md#raft-quorum-of-all)")
+                .contains("| faults among them | 1 | 0.0 % |")
                 .contains("1 of the results fail alike in 20 of 20 replays")
                 .contains("| p99 | 1 | `raft-quorum-of-all` |", "| errors | 0 | **none** |");
         assertThat(folder.resolve("stories.md")).content().contains("slow: slow_disk n3");
@@ -104,6 +105,17 @@ class MutantsCommandTest {
         assertThat(runIn(root, "--list")).isEqualTo(4);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("planted-bugs.txt:4: there is no property 'p98'");
+    }
+
+    @Test
+    void when_aFolderHasFiguresOfAnotherBuild_then_theyStayAndTheRemedyIsTold(@TempDir Path folder)
+            throws Exception {
+        String figures = "bug\toperations\nraft-quorum-of-all\t120\n";
+        Path file = Files.writeString(folder.resolve("shrunk.tsv"), figures);
+        assertThat(run("raft-quorum-of-all", "--out=" + folder)).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains(file + " has the columns of another build; remove it");
+        assertThat(file).hasContent(figures);
     }
 
     @Test

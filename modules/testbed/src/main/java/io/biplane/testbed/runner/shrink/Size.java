@@ -4,6 +4,7 @@ import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.runner.Translation;
 
@@ -34,12 +35,16 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
         long operations = scenario.loads().stream()
                 .mapToLong(load -> operations(load, endNanos).size())
                 .sum();
-        long steps = scenario.timeline().stream()
+        long closed = scenario.loads().stream().filter(Size::isClosed).count();
+        return new Size(operations, (int) closed, steps(scenario, endNanos).size(), endNanos);
+    }
+
+    /** The timeline without the steps that are due at an instant or later. */
+    public static List<TimelineStep> steps(Scenario scenario, long endNanos) {
+        return scenario.timeline().stream()
                 .filter(step ->
                         !(step.trigger() instanceof StepTrigger.At at && at.atNanos() >= endNanos))
-                .count();
-        long closed = scenario.loads().stream().filter(Size::isClosed).count();
-        return new Size(operations, (int) closed, (int) steps, endNanos);
+                .toList();
     }
 
     /** Whether each of its clients waits for an answer before the next operation is due. */
