@@ -38,21 +38,21 @@ final class ClusterObserver {
         this.onProcessEnd = onProcessEnd;
     }
 
+    /**
+     * How a process ended itself.
+     *
+     * @param isOverDisk else it was over its clock
+     */
+    record SelfEnd(String reason, long atNanos, boolean isOverDisk) {}
+
     /** What is known of one node's present process. */
     static final class NodeView {
         boolean isReady;
         boolean isDraining;
         boolean isDrained;
         String refusal = "";
-        /**
-         * Why the last process ended itself, where the next one may fare better; empty when it did
-         * not.
-         */
-        String endedItself = "";
-        /** When it did. */
-        long endedAtNanos;
-        /** Whether it did over its disk, and not over its clock. */
-        boolean hasEndedOverDisk;
+        /** Present when the last process ended itself, and the next one may fare better. */
+        Optional<SelfEnd> selfEnd = Optional.empty();
 
         int sessions;
     }
@@ -148,8 +148,7 @@ final class ClusterObserver {
             view.isReady = true;
             view.refusal = "";
         } else if (change instanceof NodeChange.EndedOverClock ended) {
-            endedItself(view, atNanos, ended.reason());
-            view.hasEndedOverDisk = false;
+            endedItself(view, new SelfEnd(ended.reason(), atNanos, false));
         } else if (change instanceof NodeChange.NodeDrainEntered) {
             view.isDraining = true;
         } else if (change instanceof NodeChange.DrainDone) {
@@ -157,8 +156,7 @@ final class ClusterObserver {
         } else if (change instanceof NodeChange.BinaryRefused refused) {
             view.refusal = refused.reason();
         } else if (change instanceof NodeChange.EndedOverDisk ended && ended.isPassing()) {
-            endedItself(view, atNanos, ended.reason());
-            view.hasEndedOverDisk = true;
+            endedItself(view, new SelfEnd(ended.reason(), atNanos, true));
         } else if (change instanceof NodeChange.EndedOverDisk ended) {
             view.refusal = ended.reason();
         } else if (change instanceof NodeChange.DiskRefused refused) {
@@ -167,11 +165,10 @@ final class ClusterObserver {
     }
 
     /** Another process may fare better, once what was wrong is over. */
-    private static void endedItself(NodeView view, long atNanos, String reason) {
-        view.endedItself = reason;
-        view.endedAtNanos = atNanos;
+    private static void endedItself(NodeView view, SelfEnd end) {
+        view.selfEnd = Optional.of(end);
         if (!view.isReady) {
-            view.refusal = reason;
+            view.refusal = end.reason();
         }
     }
 

@@ -19,6 +19,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -159,8 +160,11 @@ public final class SimNode {
      * {@link #boot}.
      */
     public Optional<String> endedItself() {
-        String reason = cluster.observer().view(name()).endedItself;
-        return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
+        return selfEnd().map(SelfEnd::reason);
+    }
+
+    private Optional<SelfEnd> selfEnd() {
+        return cluster.observer().view(name()).selfEnd;
     }
 
     boolean hasEndedItself() {
@@ -169,7 +173,7 @@ public final class SimNode {
 
     /** Whether its process ended itself at {@code atNanos} or later, and was not started again. */
     public boolean endedItselfSince(long atNanos) {
-        return endedItself().isPresent() && cluster.observer().view(name()).endedAtNanos >= atNanos;
+        return selfEnd().filter(end -> end.atNanos() >= atNanos).isPresent();
     }
 
     /** Starts the process with the binary it had last. */
@@ -185,7 +189,7 @@ public final class SimNode {
     public void boot(ClusterVersion withBinary) {
         binary = withBinary;
         cluster.observer().view(name()).refusal = "";
-        cluster.observer().view(name()).endedItself = "";
+        cluster.observer().view(name()).selfEnd = Optional.empty();
         process = Optional.of(cluster.bootProcess(this));
     }
 
@@ -323,7 +327,7 @@ public final class SimNode {
         process = Optional.empty();
         unanswered.forEach(gone -> sim.after(0, gone));
         unanswered.clear();
-        if (hasEndedItself() && cluster.observer().view(name()).hasEndedOverDisk) {
+        if (selfEnd().filter(SelfEnd::isOverDisk).isPresent()) {
             toldOfDisk.forEach(gone -> sim.after(0, gone));
         }
         toldOfDisk.clear();
