@@ -58,6 +58,19 @@ class ExplainTest {
                 .containsPattern("Why: .* it stood still from 1.0 s on; .*pause n\\d at 1.0 s\\.");
     }
 
+    @Test
+    void when_theFirstOrLastInstantIsAskedAbout_then_rangesHaveTheirLeaseholders() {
+        for (String at : List.of("0", "4")) {
+            Session session = new Session();
+            assertThat(session.run("explain", run, "--at", at + "s"))
+                    .as(session.err())
+                    .isEqualTo(0);
+            assertThat(session.out())
+                    .contains("At " + at + ".000 s")
+                    .doesNotContain("nobody may serve", "nobody leads");
+        }
+    }
+
     /** The balancer's checks come later than a node's end, and go on after it is back. */
     @Test
     void when_theLoadBalancerHasMarkedANodeDown_then_itIsToldOfThatInstant() throws Exception {

@@ -9,17 +9,21 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * What came out.
  *
  * @param moments with the share of futures that fail; the last is that of the failure itself
+ * @param others how many futures failed in another way, and so count as not failed
  * @param turn where that share rises most
  * @param replay the command that shows each event between the two moments
  */
 record Blame(
         FailureClass failure,
         List<Moment> moments,
+        SortedMap<FailureClass, Integer> others,
         Bisection.Turn turn,
         Around around,
         String replay) {
@@ -40,6 +44,8 @@ record Blame(
                     moment.failed().interval(),
                     "#".repeat((int) Math.round(BAR * moment.probability()))));
         }
+        others.forEach((other, count) -> lines.add("not counted: " + count
+                + (count == 1 ? " future fails" : " futures fail") + " in another way: " + other));
         lines.add(verdict());
         if (isBound()) {
             return lines;
@@ -85,6 +91,14 @@ record Blame(
             json.writeNumberField("high", moment.failed().high());
             json.writeNumberField("low", moment.failed().low());
             json.writeNumberField("tried", moment.failed().total());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeArrayFieldStart("other_failures");
+        for (Map.Entry<FailureClass, Integer> other : others.entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("failure", other.getKey().toString());
+            json.writeNumberField("futures", other.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();

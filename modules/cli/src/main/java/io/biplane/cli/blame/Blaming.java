@@ -10,6 +10,7 @@ import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.Moment;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** Looks for a failed run's point of no return, and says how it goes. */
@@ -76,15 +79,17 @@ final class Blaming {
         Bisection bisection = new Bisection(baseline.endNanos(), means.futures());
         boolean isCutShort = baseline.failure().kind().endsRun()
                 && baseline.endNanos() < scenario.horizonNanos();
+        SortedMap<FailureClass, Integer> others = new TreeMap<>();
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Futures futures = new Futures(
                     judge, written, baseline.failure(), isCutShort, threads.executor(), over);
             for (int i = 0; i < means.moments() && !over.getAsBoolean(); i++) {
                 OptionalLong next = bisection.next();
                 if (next.isPresent()) {
-                    futures.from(next.getAsLong(), means.futures()).ifPresent(moment -> {
-                        bisection.add(moment);
-                        progress(moment, startedAt);
+                    futures.from(next.getAsLong(), means.futures()).ifPresent(tried -> {
+                        bisection.add(tried.moment());
+                        tried.others().forEach(other -> others.merge(other, 1, Integer::sum));
+                        progress(tried.moment(), startedAt);
                     });
                 }
             }
@@ -101,6 +106,7 @@ final class Blaming {
                 new Blame(
                         baseline.failure(),
                         bisection.moments(),
+                        others,
                         bisection.turn(),
                         around,
                         replay(named, bisection.turn())),

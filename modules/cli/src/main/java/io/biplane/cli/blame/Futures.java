@@ -38,31 +38,45 @@ record Futures(
         Executor executor,
         BooleanSupplier over) {
     /**
+     * What came of the futures of one moment.
+     *
+     * @param others the worst failure of each that failed, but not in the way that counts
+     */
+    record Tried(Moment moment, List<FailureClass> others) {}
+
+    /**
      * Tries some. The same numbers are drawn from each moment on, so that moments are compared and
      * not luck.
      *
      * @return empty when not one was tried to its end
      */
-    Optional<Moment> from(long atNanos, int count) {
-        List<FutureTask<Optional<Boolean>>> tasks = new ArrayList<>();
+    Optional<Tried> from(long atNanos, int count) {
+        List<FutureTask<Optional<List<FailureClass>>>> tasks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long seed = new SimRandom(written.seed(), "blame." + i).nextLong(Integer.MAX_VALUE);
-            FutureTask<Optional<Boolean>> task =
-                    new FutureTask<>(() -> fails(new Reseeding(atNanos, seed)));
+            FutureTask<Optional<List<FailureClass>>> task =
+                    new FutureTask<>(() -> failures(new Reseeding(atNanos, seed)));
             tasks.add(task);
             executor.execute(task);
         }
-        List<Boolean> tried = tasks.stream()
+        List<List<FailureClass>> tried = tasks.stream()
                 .map(VariantThreads::result)
                 .flatMap(Optional::stream)
                 .toList();
-        int failed = (int) tried.stream().filter(fails -> fails).count();
+        int failed = (int)
+                tried.stream().filter(failures -> failures.contains(wanted)).count();
+        List<FailureClass> others = tried.stream()
+                .filter(failures -> !failures.contains(wanted))
+                .flatMap(failures -> failures.stream().limit(1))
+                .filter(failure -> failure.kind() != FailureClass.Kind.ABSENCE)
+                .toList();
         return tried.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Moment(atNanos, new Share(failed, tried.size())));
+                : Optional.of(
+                        new Tried(new Moment(atNanos, new Share(failed, tried.size())), others));
     }
 
-    private Optional<Boolean> fails(Reseeding reseeding) {
+    private Optional<List<FailureClass>> failures(Reseeding reseeding) {
         if (over.getAsBoolean()) {
             return Optional.empty();
         }
@@ -70,20 +84,19 @@ record Futures(
         RunRequest request = RunRequest.measuring(judge.header(future), over).reseeded(reseeding);
         return isCutShort
                 ? crashes(request.inspecting(untilHorizon(future)))
-                : SeedRun.measure(judge.engine(), request, RunObserver.NONE)
-                        .map(run -> run.failures().contains(wanted));
+                : SeedRun.measure(judge.engine(), request, RunObserver.NONE).map(SeedRun::failures);
     }
 
     /**
      * What ends a run at once is seen without its judgement: the recovery after the horizon and the
      * final reads take as long as all before.
      */
-    private Optional<Boolean> crashes(RunRequest request) {
+    private Optional<List<FailureClass>> crashes(RunRequest request) {
         try {
             judge.engine().run(request, RunObserver.NONE);
-            return over.getAsBoolean() ? Optional.empty() : Optional.of(false);
+            return over.getAsBoolean() ? Optional.empty() : Optional.of(List.of());
         } catch (RunCrashed crash) {
-            return Optional.of(SeedRun.of(0, crash).failures().contains(wanted));
+            return Optional.of(SeedRun.of(0, crash).failures());
         }
     }
 

@@ -51,9 +51,12 @@ record Answer(List<String> troubles, List<Outage> outages, List<Explained> opera
                 found.add(step.label() + " goes on, since " + seconds(step.fromNanos()));
             }
         }
-        for (Lane lane : variant.course().lanes()) {
+        // What lasts when the run ends is closed at its last instant, and is still so at it. A
+        // run of no length has nothing in its lanes.
+        long seen = Math.min(at, variant.trace().endedAtNanos() - 1);
+        for (Lane lane : seen < 0 ? List.<Lane>of() : variant.course().lanes()) {
             Optional<Lane.Segment> now = lane.segments().stream()
-                    .filter(segment -> segment.fromNanos() <= at && segment.untilNanos() > at)
+                    .filter(segment -> segment.fromNanos() <= seen && segment.untilNanos() > seen)
                     .findFirst();
             trouble(lane, now).ifPresent(found::add);
         }

@@ -2,9 +2,11 @@ package io.biplane.cli.blame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.cli.Session;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
@@ -50,14 +52,34 @@ class BlamedInvariantTest {
             }
             return method.invoke(observer, arguments);
         };
-        return REAL.run(request, (RunObserver) Proxy.newProxyInstance(
-                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, planting));
+        return REAL.run(request, observing(planting));
+    }
+
+    /** Has a second mistake, which ends each run in which another node loses its power. */
+    private static RunResult withTwoMistakes(RunRequest request, RunObserver observer) {
+        return losingSyncs(request, observing((proxy, method, arguments) -> {
+            if (method.getName().equals("stepFired")
+                    && arguments[0] instanceof FaultWindow window
+                    && !window.label().endsWith("n3")) {
+                throw new InvariantViolation(window.label() + " is not survived");
+            }
+            return method.invoke(observer, arguments);
+        }));
+    }
+
+    private static RunObserver observing(InvocationHandler handler) {
+        return (RunObserver) Proxy.newProxyInstance(
+                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, handler);
     }
 
     private String blame(String horizon) throws Exception {
+        return blame(horizon, BlamedInvariantTest::losingSyncs);
+    }
+
+    private String blame(String horizon, ScenarioEngine engine) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("dark.yaml"), ONE_OF_THREE + "horizon: " + horizon + "\n");
-        Session session = new Session().with((ScenarioEngine) BlamedInvariantTest::losingSyncs);
+        Session session = new Session().with(engine);
         int code = session.run(
                 "blame",
                 file.toString(),
@@ -74,7 +96,16 @@ class BlamedInvariantTest {
     void futures_fail_once_the_node_with_the_bad_disk_has_lost_power() throws Exception {
         assertThat(blame("2s"))
                 .startsWith("DurableStaysDurable: ")
-                .contains("0.000s    1 of 4 ", "0.650s    4 of 4 ", "0.500s  dark: power_off n3");
+                .contains("0.000s    1 of 4 ", "0.650s    4 of 4 ", "0.500s  dark: power_off n3")
+                .doesNotContain("not counted");
+    }
+
+    @Test
+    void futures_that_fail_in_another_way_are_told() throws Exception {
+        assertThat(blame("2s", BlamedInvariantTest::withTwoMistakes))
+                .contains(
+                        "0.000s    1 of 4 ",
+                        "not counted: 3 futures fail in another way: power_off n# is not survived\n");
     }
 
     /** The node comes back while the cluster recovers for the final reads. */

@@ -194,6 +194,7 @@ class PictureTest {
                 "1 of 5 parts is not linearizable",
                 OptionalLong.empty(),
                 held.pointer(),
+                "",
                 held.position());
         return new VariantResult(
                 variant.variant(),

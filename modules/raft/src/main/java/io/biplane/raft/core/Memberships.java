@@ -89,8 +89,8 @@ final class Memberships {
                 "a change applies to a replica that never learned the first configuration");
         Outcome outcome = ConfigurationChanger.apply(s.tracker.configuration(), change);
         if (!(outcome instanceof Changed changed)) {
-            throw new RaftInvariantViolation("committed change does not apply to "
-                    + s.tracker.configuration() + ": " + entry);
+            throw new RaftInvariantViolation("committed change does not apply to ("
+                    + s.tracker.configuration() + "): (" + entry + ")");
         }
         configure(changed.configuration(), nowNanos);
         return changed.configuration();

@@ -142,6 +142,7 @@ class AnnotationsTest {
                 "not so",
                 OptionalLong.empty(),
                 Optional.empty(),
+                "not so",
                 new SourcePosition("a.yaml", 9, 1, ""));
     }
 }

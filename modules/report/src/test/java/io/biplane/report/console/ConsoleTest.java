@@ -170,6 +170,7 @@ class ConsoleTest {
                         "12 403 ops",
                         OptionalLong.empty(),
                         Optional.empty(),
+                        "",
                         scenario.heading().position()),
                 new CheckResult(
                         "no_lost_writes(kv)",
@@ -177,7 +178,8 @@ class ConsoleTest {
                         Outcome.BROKEN,
                         "1 anomaly",
                         OptionalLong.of(14_213_000_000L),
-                        Optional.of("events.jsonl:8812"),
+                        Optional.of("history.jsonl:8812"),
+                        "",
                         scenario.heading().position()),
                 new CheckResult(
                         "sometimes session_moved",
@@ -186,6 +188,7 @@ class ConsoleTest {
                         "interrupted",
                         OptionalLong.empty(),
                         Optional.empty(),
+                        "",
                         scenario.heading().position()));
         List<ThresholdResult> thresholds = List.of(
                 new ThresholdResult(

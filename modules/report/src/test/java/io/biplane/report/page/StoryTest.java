@@ -155,6 +155,7 @@ final class StoryTest {
                 "refused: 55000 too early",
                 OptionalLong.of(5_002 * MS),
                 Optional.empty(),
+                "",
                 MARK));
 
         assertThat(story(List.of(step("early", "finalize main 24.1", 5_000, 5_001)), List.of()))

@@ -185,7 +185,7 @@ final class HostileClient {
         } else if (answer.reply() instanceof BatchReply.ClockUntrusted) {
             return; // it did not get as far as the wall
         } else if (mustBeRefused) {
-            throw new InvariantViolation(mission.virtualCluster()
+            throw new InvariantViolation("'" + mission.virtualCluster() + "'"
                     + (order.intrusion().isForeign()
                             ? " was answered on keys of others: "
                             : " was answered though its service is stopped: ")

@@ -113,8 +113,8 @@ public final class VersionOrder {
             broken = "a virtual cluster was finalized ahead of the system";
         } else if (virtualCluster.equals(SYSTEM)) {
             leftBehind(version)
-                    .ifPresent(name -> broken = "the system was finalized to " + version + ", and "
-                            + name + " at " + active.get(name) + " cannot follow");
+                    .ifPresent(name -> broken = "the system was finalized to " + version + ", and '"
+                            + name + "' at " + active.get(name) + " cannot follow");
         }
     }
 

@@ -11,6 +11,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.budget.ClusterHealth.Lack;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,7 @@ final class Timeline {
      *
      * @param amiss what is wrong at a window's end
      */
-    void keep(List<FaultBudget.Quiet> quiet, Function<FaultBudget.Quiet, List<String>> amiss) {
+    void keep(List<FaultBudget.Quiet> quiet, Function<FaultBudget.Quiet, List<Lack>> amiss) {
         for (FaultBudget.Quiet window : quiet) {
             simulation.at(zeroNanos + window.fromNanos(), () -> {
                 if (!isOver) {
@@ -123,13 +124,14 @@ final class Timeline {
         }
     }
 
-    private void judge(FaultBudget.Quiet window, List<String> amiss) {
+    private void judge(FaultBudget.Quiet window, List<Lack> amiss) {
         check(
                 amiss.isEmpty() ? Outcome.HELD : Outcome.BROKEN,
                 "quiet from " + DurationText.print(window.fromNanos()),
                 amiss.isEmpty()
                         ? "every range has its leader, leaseholder and replicas, every load is served"
-                        : String.join("; ", amiss),
+                        : String.join("; ", amiss.stream().map(Lack::words).toList()),
+                amiss.isEmpty() ? "" : amiss.get(0).kind(),
                 window.position());
     }
 
@@ -141,7 +143,12 @@ final class Timeline {
         observer.note(sinceZeroNanos(), text);
     }
 
-    private void check(Outcome outcome, String name, String detail, SourcePosition position) {
+    private void check(
+            Outcome outcome,
+            String name,
+            String detail,
+            String signature,
+            SourcePosition position) {
         checks.add(new CheckResult(
                 name,
                 CheckResult.Kind.STEP,
@@ -149,6 +156,7 @@ final class Timeline {
                 detail,
                 OptionalLong.of(sinceZeroNanos()),
                 Optional.empty(),
+                signature,
                 position));
         note(name + ": " + detail);
     }
@@ -335,7 +343,7 @@ final class Timeline {
 
         @Override
         public void check(Outcome outcome, String name, String detail) {
-            Timeline.this.check(outcome, name, detail, state.step.position());
+            Timeline.this.check(outcome, name, detail, detail, state.step.position());
         }
     }
 

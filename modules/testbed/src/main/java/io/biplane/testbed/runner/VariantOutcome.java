@@ -34,6 +34,7 @@ import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.Phases;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,7 +43,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Turns what a run left behind into its result. */
 final class VariantOutcome {
@@ -84,6 +84,7 @@ final class VariantOutcome {
                 failure.getMessage(),
                 OptionalLong.empty(),
                 Optional.empty(),
+                failure.getMessage(),
                 scenario.clusters().get(0).position());
         return new VariantResult(
                 scenario.variant(),
@@ -190,13 +191,15 @@ final class VariantOutcome {
 
     /** In a strict run a step that did not happen as written is a broken check. */
     private static CheckResult notAsWritten(StepOutcome step) {
+        String detail = step.ending().words() + ": " + step.detail();
         return new CheckResult(
                 "strict " + step.step(),
                 CheckResult.Kind.STEP,
                 Outcome.BROKEN,
-                step.ending().words() + ": " + step.detail(),
+                detail,
                 step.atNanos(),
                 Optional.empty(),
+                detail,
                 step.position());
     }
 
@@ -290,6 +293,7 @@ final class VariantOutcome {
                         : "never happened: the run did not exercise it",
                 OptionalLong.empty(),
                 Optional.empty(),
+                "",
                 coverage.position());
     }
 
@@ -303,8 +307,17 @@ final class VariantOutcome {
                 finding.outcome(),
                 finding.detail(),
                 finding.atNanos(),
-                Optional.empty(),
+                pointer(finding),
+                finding.signature(),
                 check.position());
+    }
+
+    private Optional<String> pointer(Finding finding) {
+        return finding.witnesses().stream()
+                .map(loads.history().events()::indexOf)
+                .filter(index -> index >= 0)
+                .max(Comparator.naturalOrder())
+                .map(index -> "history.jsonl:" + (index + 1));
     }
 
     /** What a finding means to a check that has to be found broken. */
@@ -316,9 +329,10 @@ final class VariantOutcome {
                 ? new Finding(
                         Outcome.HELD, "broken, as expected: " + found.detail(), found.atNanos())
                 : new Finding(
-                        Outcome.BROKEN,
-                        "holds, and was expected to be broken: " + found.detail(),
-                        found.atNanos());
+                                Outcome.BROKEN,
+                                "holds, and was expected to be broken: " + found.detail(),
+                                found.atNanos())
+                        .signed("holds, and was expected to be broken");
     }
 
     /**
@@ -353,15 +367,11 @@ final class VariantOutcome {
         if (findings.size() == 1) {
             return findings.get(0);
         }
-        Outcome worst = Stream.of(Outcome.BROKEN, Outcome.UNKNOWN)
-                .filter(outcome -> findings.stream().anyMatch(found -> found.outcome() == outcome))
-                .findFirst()
-                .orElse(Outcome.HELD);
         List<String> details = new ArrayList<>();
         for (int i = 0; i < clusters.size(); i++) {
             details.add(clusters.get(i).name() + ": " + findings.get(i).detail());
         }
-        return new Finding(worst, String.join("; ", details), OptionalLong.empty());
+        return Finding.worst(findings).orElse(findings.get(0)).reworded(String.join("; ", details));
     }
 
     /**

@@ -57,8 +57,10 @@ record CheckedHistory(List<Operation> operations, List<HistoryEvent> events) {
             case INVALID -> Outcome.BROKEN;
             case UNKNOWN -> Outcome.UNKNOWN;
         };
-        return new Finding(outcome, verdict.summary(), OptionalLong.empty())
-                .shownBy(witnesses(verdict));
+        OptionalLong atNanos = verdict.anomalies().stream()
+                .mapToLong(anomaly -> events.get((int) anomaly.lastEventIndex()).atNanos())
+                .findFirst();
+        return new Finding(outcome, verdict.summary(), atNanos).shownBy(witnesses(verdict));
     }
 
     /** Invocations of the operations in the first anomaly. */

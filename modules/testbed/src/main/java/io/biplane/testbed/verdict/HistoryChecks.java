@@ -150,9 +150,10 @@ public final class HistoryChecks {
             }
             if (sum != total || rows.size() != accounts) {
                 return Finding.broken(
-                        "a read saw " + rows.size() + " accounts with " + sum + ", expected "
-                                + accounts + " with " + total,
-                        event.atNanos());
+                                "a read saw " + rows.size() + " accounts with " + sum
+                                        + ", expected " + accounts + " with " + total,
+                                event.atNanos())
+                        .shownBy(List.of(event));
             }
         }
         return reads == 0
@@ -206,10 +207,11 @@ public final class HistoryChecks {
             List<?> pair = (List<?>) row;
             balances[(int) (long) (Long) pair.get(0)] -= (Long) pair.get(1);
         }
-        return explain(balances, doubtful, acknowledged);
+        return explain(balances, doubtful, acknowledged, read.askedAtNanos());
     }
 
-    private static Finding explain(long[] missing, List<Map<?, ?>> doubtful, long acknowledged) {
+    private static Finding explain(
+            long[] missing, List<Map<?, ?>> doubtful, long acknowledged, long atNanos) {
         if (doubtful.size() > UNKNOWN_TRANSFERS_MAX) {
             return Finding.unknown(
                     doubtful.size() + " transfers of unknown outcome are too many to try");
@@ -219,10 +221,12 @@ public final class HistoryChecks {
         }
         for (int account = 0; account < missing.length; account++) {
             if (missing[account] != 0) {
-                return Finding.broken("account " + account + " is off by " + -missing[account], 0);
+                return Finding.broken(
+                        "account " + account + " is off by " + -missing[account], atNanos);
             }
         }
-        return Finding.broken("the final balances fit no combination of the unknown transfers", 0);
+        return Finding.broken(
+                "the final balances fit no combination of the unknown transfers", atNanos);
     }
 
     private static boolean explainable(long[] missing, List<Map<?, ?>> doubtful, int from) {

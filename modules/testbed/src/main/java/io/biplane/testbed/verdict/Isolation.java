@@ -7,8 +7,8 @@ import io.biplane.checker.isolation.TxnWorkload;
 import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Verdict;
 import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.testbed.result.Outcome;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,11 +17,18 @@ import java.util.TreeSet;
 /** Hands an append load's history to the checker of isolation levels. */
 public final class Isolation {
     private static final Finding NOTHING = Finding.unknown("no transaction has read a list");
+    /** Anomalies of order that show without a cycle. */
+    private static final List<String> OF_ORDER =
+            List.of("incompatible-order", "lost-update", "fractured-read");
 
     private Isolation() {}
 
     /** Whether the transactions could have run one after another, in any order. */
     public static Finding serializable(List<HistoryEvent> history) {
+        return FirstViolation.in(history, Isolation::ofAllLists);
+    }
+
+    private static Finding ofAllLists(List<HistoryEvent> history) {
         CheckedHistory checked = of(history);
         return listsRead(checked).isEmpty()
                 ? NOTHING
@@ -34,21 +41,21 @@ public final class Isolation {
      * promise it. Source: CockroachDB's consistency model, "no stale reads".
      */
     public static Finding linearizable(List<HistoryEvent> history) {
+        return FirstViolation.in(history, Isolation::ofEachList);
+    }
+
+    private static Finding ofEachList(List<HistoryEvent> history) {
         CheckedHistory checked = of(history);
-        Set<Object> lists = listsRead(checked);
-        for (Object list : lists) {
+        List<Finding> ofLists = new ArrayList<>();
+        for (Object list : listsRead(checked)) {
             Finding found = find(checked, only(list, checked), Level.STRICT_SERIALIZABLE);
-            if (found.outcome() != Outcome.HELD) {
-                return new Finding(
-                                found.outcome(),
-                                "list " + list + " alone: " + found.detail(),
-                                found.atNanos())
-                        .shownBy(found.witnesses());
-            }
+            ofLists.add(found.reworded("list " + list + " alone: " + found.detail()));
         }
-        return lists.isEmpty()
+        return ofLists.isEmpty()
                 ? NOTHING
-                : Finding.held(lists.size() + " lists, each read and appended to in real time");
+                : Finding.worst(ofLists)
+                        .orElse(Finding.held(
+                                ofLists.size() + " lists, each read and appended to in real time"));
     }
 
     private static CheckedHistory of(List<HistoryEvent> history) {
@@ -63,7 +70,18 @@ public final class Isolation {
         Anomaly first = verdict.anomalies().get(0);
         String words = first.explanation().replaceAll("\\s*\n\\s*", " ");
         return Finding.broken(first.kind() + ": " + words, first.atNanos())
-                .shownBy(checked.witnesses(verdict));
+                .shownBy(checked.witnesses(verdict))
+                .signed(signature(first));
+    }
+
+    /**
+     * How transactions that fit no order first show it is chance; a read of what was never to be
+     * seen, such as {@code G1a}, has causes of its own.
+     */
+    private static String signature(Anomaly anomaly) {
+        return !anomaly.evidence().cycle().isEmpty() || OF_ORDER.contains(anomaly.kind())
+                ? "transactions fit no order"
+                : anomaly.kind();
     }
 
     /** Lists that somebody has seen. */

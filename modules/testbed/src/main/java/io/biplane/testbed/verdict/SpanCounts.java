@@ -33,7 +33,7 @@ public final class SpanCounts {
             } else if (event.f().equals("span")) {
                 String problem = checker.onSpan(event);
                 if (!problem.isEmpty()) {
-                    return Finding.broken(problem, event.atNanos());
+                    return Finding.broken(problem, event.atNanos()).shownBy(List.of(event));
                 }
             }
         }

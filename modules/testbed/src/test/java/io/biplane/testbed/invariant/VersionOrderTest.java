@@ -28,7 +28,7 @@ class VersionOrderTest {
         order.read("n1", List.of("main"));
         order.finalized("system", version("24.3"));
         assertThat(order.broken())
-                .contains("the system was finalized to 24.3, and main at 23.2 cannot follow");
+                .contains("the system was finalized to 24.3, and 'main' at 23.2 cannot follow");
     }
 
     /** A node that is cut off does not hear that a service was stopped. */

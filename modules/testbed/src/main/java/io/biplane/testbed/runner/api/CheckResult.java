@@ -14,7 +14,9 @@ import java.util.OptionalLong;
  * @param kind what sort of check
  * @param detail what was seen: {@code 12 403 ops}, {@code 1 anomaly}
  * @param atNanos of the first violation
- * @param pointer into the run's files: {@code events.jsonl:8812}
+ * @param pointer to the last operation that shows it, in the run's files:
+ *     {@code history.jsonl:8812}
+ * @param signature what tells this kind of violation from others, once its values are left out
  * @param position where the scenario asks for it
  */
 public record CheckResult(
@@ -24,6 +26,7 @@ public record CheckResult(
         String detail,
         OptionalLong atNanos,
         Optional<String> pointer,
+        String signature,
         SourcePosition position) {
 
     /** Sorts of checks. */

@@ -44,9 +44,19 @@ public final class ClusterHealth {
         this.samples = samples;
     }
 
-    /** What is amiss at the end of a quiet window; a line for each kind of lack, and each load. */
-    public List<String> atEndOf(Quiet quiet) {
-        List<String> amiss = ofRanges();
+    /**
+     * Something that is amiss.
+     *
+     * @param kind the same for whichever ranges, and however many errors
+     * @param words all of it, for people
+     */
+    public record Lack(String kind, String words) {}
+
+    /**
+     * What is amiss at the end of a quiet window, the worst first; one of a kind, and of a load.
+     */
+    public List<Lack> atEndOf(Quiet quiet) {
+        List<Lack> amiss = ofRanges();
         amiss.addAll(ofLoads(quiet));
         return amiss;
     }
@@ -56,8 +66,8 @@ public final class ClusterHealth {
         return ofRanges().isEmpty();
     }
 
-    private List<String> ofRanges() {
-        List<String> amiss = new ArrayList<>();
+    private List<Lack> ofRanges() {
+        List<Lack> amiss = new ArrayList<>();
         for (SimCluster cluster : clusters.all()) {
             Set<String> unavailable = Availability.unavailable(cluster);
             add(
@@ -81,15 +91,17 @@ public final class ClusterHealth {
     }
 
     private void add(
-            List<String> amiss, String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
+            List<Lack> amiss, String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
         List<String> names = cluster.ranges().stream()
                 .filter(lacks)
                 .map(range -> rangeNames.apply(cluster.fullName(range.id().toString())))
                 .toList();
         if (!names.isEmpty()) {
-            amiss.add(lack + ": "
-                    + String.join(", ", names.subList(0, Math.min(3, names.size())))
-                    + (names.size() > 3 ? " and " + (names.size() - 3) + " more" : ""));
+            amiss.add(new Lack(
+                    lack,
+                    lack + ": "
+                            + String.join(", ", names.subList(0, Math.min(3, names.size())))
+                            + (names.size() > 3 ? " and " + (names.size() - 3) + " more" : "")));
         }
     }
 
@@ -114,9 +126,9 @@ public final class ClusterHealth {
      * Loads that were not served in the second half of a quiet window, at its end; the first half
      * is for what was hurt to recover.
      */
-    private List<String> ofLoads(Quiet quiet) {
+    private List<Lack> ofLoads(Quiet quiet) {
         long fromNanos = (quiet.fromNanos() + quiet.untilNanos()) / 2;
-        List<String> amiss = new ArrayList<>();
+        List<Lack> amiss = new ArrayList<>();
         for (LoadSpec load : loads) {
             long[] counts = new long[2];
             samples.get().stream()
@@ -126,10 +138,13 @@ public final class ClusterHealth {
                                     dueAt >= fromNanos ? 1 : 0));
             String since = " since " + DurationText.print(fromNanos);
             if (counts[1] > 0) {
-                amiss.add("load " + load.name() + " had " + counts[1]
-                        + (counts[1] == 1 ? " error" : " errors") + since);
+                amiss.add(new Lack(
+                        "a load had errors",
+                        "load " + load.name() + " had " + counts[1]
+                                + (counts[1] == 1 ? " error" : " errors") + since));
             } else if (counts[0] == 0 && isDue(load.arrivals(), fromNanos, quiet.untilNanos())) {
-                amiss.add("load " + load.name() + " had no answer" + since);
+                amiss.add(new Lack(
+                        "a load had no answer", "load " + load.name() + " had no answer" + since));
             }
         }
         return amiss;

@@ -42,8 +42,9 @@ public final class UnansweredLoads {
                         CheckResult.Kind.ALWAYS,
                         Outcome.BROKEN,
                         due(ofLoad) + " operations were due and none was acknowledged",
-                        OptionalLong.of(load.arrivals().fromNanos()),
+                        OptionalLong.empty(),
                         Optional.empty(),
+                        "",
                         load.position()));
             }
         }

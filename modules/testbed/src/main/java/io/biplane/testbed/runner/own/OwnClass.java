@@ -9,6 +9,7 @@ import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.Workload;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -88,13 +90,17 @@ public record OwnClass<T>(String name, Class<T> kind) {
         try {
             Finding found = checker.create().check(history);
             return found == null
-                    ? Finding.broken("the checker returned null, which is no Finding", 0)
+                    ? undated("the checker returned null, which is no Finding")
                     : found;
         } catch (Unfit unfit) {
             return Finding.unknown(unfit.getMessage() + ": " + unfit.remedy);
         } catch (RuntimeException | Error thrown) {
-            return Finding.broken("the checker threw " + checker.told(thrown), 0);
+            return undated("the checker threw " + checker.told(thrown));
         }
+    }
+
+    private static Finding undated(String mistake) {
+        return new Finding(Outcome.BROKEN, mistake, OptionalLong.empty());
     }
 
     private void look(SourcePosition position, Set<Class<?>> found, Set<Problem> problems) {

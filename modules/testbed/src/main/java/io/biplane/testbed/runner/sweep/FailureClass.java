@@ -64,8 +64,18 @@ public record FailureClass(Kind kind, String name, String witness)
     /** {@code n3}, {@code r17}: the letters say what it is. */
     private static final Pattern NUMBERED = Pattern.compile("([a-z]{1,2})[0-9]+");
 
-    /** A value in a sentence: it holds a digit, or is a name, with a capital. */
-    private static final Pattern VALUE = Pattern.compile("(?s).*[0-9#].*|[A-Z].*");
+    /**
+     * A value in a sentence: it holds a digit, or is a name, with a capital or with a dot between
+     * its parts, or is not there.
+     */
+    private static final Pattern VALUE =
+            Pattern.compile("(?s).*[0-9#].*|[A-Z].*|.*\\w\\.\\w.*|null");
+
+    /** What is no value where a sentence begins with it: any word, and Adya's {@code G1a}. */
+    private static final Pattern OPENING = Pattern.compile("\\D*|G[0-2][a-c]?");
+
+    /** Values in a row; how many there are is chance, too. */
+    private static final Pattern SEVERAL = Pattern.compile("(?<!\\S)([a-z]{0,2}#)(?:,? \\1)+");
 
     /** The class of a run that the simulator did not finish. */
     static FailureClass of(RunCrashed crash) {
@@ -119,18 +129,22 @@ public record FailureClass(Kind kind, String name, String witness)
 
     private static FailureClass of(CheckResult check) {
         return switch (check.kind()) {
-            case ALWAYS -> new FailureClass(Kind.CHECK, check.name(), witness(check.detail()));
+            case ALWAYS -> new FailureClass(Kind.CHECK, check.name(), witness(check.signature()));
             // All firings of a step that repeats are one step.
             case STEP ->
                 new FailureClass(
-                        Kind.STEP, check.name().replaceAll("#[0-9]+", ""), witness(check.detail()));
+                        Kind.STEP,
+                        check.name().replaceAll("#[0-9]+", ""),
+                        witness(check.signature()));
             case SOMETIMES -> new FailureClass(Kind.ABSENCE, check.name(), "");
         };
     }
 
-    /** A detail that begins with a count says how often something was seen, and not what. */
-    private static String witness(String detail) {
-        return detail.isEmpty() || Character.isDigit(detail.charAt(0)) ? "" : shape(detail);
+    /** What begins with a count says how often something was seen, and not what. */
+    private static String witness(String signature) {
+        return signature.isEmpty() || Character.isDigit(signature.charAt(0))
+                ? ""
+                : shape(signature);
     }
 
     /** {@code NullPointerException in Replica.step}: where the project's own code was. */
@@ -157,13 +171,13 @@ public record FailureClass(Kind kind, String name, String witness)
             String mark = word.replaceAll(".*?([,:;]*)$", "$1");
             String bare = word.substring(0, word.length() - mark.length());
             Matcher numbered = NUMBERED.matcher(bare);
-            boolean isValue =
-                    VALUE.matcher(bare).matches() && !(shape.isEmpty() && bare.matches("\\D*"));
+            boolean isValue = VALUE.matcher(bare).matches()
+                    && !(shape.isEmpty() && OPENING.matcher(bare).matches());
             shape.append(shape.isEmpty() ? "" : " ")
                     .append(numbered.matches() ? numbered.group(1) + "#" : isValue ? "#" : bare)
                     .append(mark);
         }
-        return shape.toString();
+        return SEVERAL.matcher(shape).replaceAll("$1");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.verdict.Finding;
+import io.biplane.testbed.verdict.FirstViolation;
 import io.biplane.testbed.workload.RecordsWorkload;
 
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ public final class RecordsCheck {
      * @param keys all that rows can have, in order
      */
     public static Finding check(List<HistoryEvent> history, List<Long> keys) {
+        return FirstViolation.in(history, events -> judge(events, keys));
+    }
+
+    private static Finding judge(List<HistoryEvent> history, List<Long> keys) {
         RecordsCheck check = new RecordsCheck(keys);
         List<Asked> all = Asked.of(history);
         all.stream()
@@ -64,7 +69,7 @@ public final class RecordsCheck {
                         .shownBy(List.of(asked.begin()));
             }
         }
-        return check.reads == 0 ? Finding.unknown("nothing was read") : check.inOrder();
+        return check.inOrder();
     }
 
     private static boolean replacesTable(Asked asked) {
@@ -206,8 +211,10 @@ public final class RecordsCheck {
             return Finding.unknown(verdict.summary());
         }
         if (verdict.validity() == Validity.VALID) {
-            return Finding.held(reads + " reads, and " + replacements.size()
-                    + " replacements of the table, fit the changes of each row");
+            return reads == 0
+                    ? Finding.unknown("nothing was read")
+                    : Finding.held(reads + " reads, and " + replacements.size()
+                            + " replacements of the table, fit the changes of each row");
         }
         Anomaly anomaly = verdict.anomalies().get(0);
         return Finding.broken(
@@ -220,6 +227,7 @@ public final class RecordsCheck {
                         anomaly.atNanos())
                 .shownBy(anomaly.operations().stream()
                         .map(operation -> invocations.get(operation.span().invokeIndex()))
-                        .toList());
+                        .toList())
+                .signed("a row's changes and reads fit no order");
     }
 }

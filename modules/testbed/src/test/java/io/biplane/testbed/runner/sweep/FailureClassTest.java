@@ -47,6 +47,16 @@ class FailureClassTest {
                 "n1 applies Delete[key=a] to r8 at 9",
                 "n# applies # to r# at #"
             },
+            {
+                "n1 has promised n2 7 and gives null",
+                "n2 has promised n3 8 and gives 4",
+                "n# has promised n# # and gives #"
+            },
+            {
+                "the server works by sql.defaults.distsql = 1, 2 and waits for n1, n2, n4",
+                "the server works by server.time_until_store_dead = 3 and waits for n3",
+                "the server works by # = # and waits for n#"
+            },
         };
         for (String[] row : rows) {
             FailureClass first = crash(new InvariantViolation(row[0]));
@@ -121,14 +131,26 @@ class FailureClassTest {
                         "sometimes lease_expired");
     }
 
-    private static CheckResult check(CheckResult.Kind kind, String name, String detail) {
+    @Test
+    void anomalies_keep_their_names() {
+        assertThat(FailureClass.of(
+                        List.of(
+                                check(CheckResult.Kind.ALWAYS, "serializable(lists)", "G1a"),
+                                check(CheckResult.Kind.ALWAYS, "serializable(lists)", "G1b")),
+                        List.of()))
+                .extracting(FailureClass::toString)
+                .containsExactly("serializable(lists): G1a", "serializable(lists): G1b");
+    }
+
+    private static CheckResult check(CheckResult.Kind kind, String name, String signature) {
         return new CheckResult(
                 name,
                 kind,
                 Outcome.BROKEN,
-                detail,
+                "what was seen, at length",
                 OptionalLong.empty(),
                 Optional.empty(),
+                signature,
                 new SourcePosition("f", 1, 1, ""));
     }
 }

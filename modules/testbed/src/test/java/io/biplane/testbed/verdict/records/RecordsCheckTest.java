@@ -64,6 +64,18 @@ class RecordsCheckTest {
         assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
     }
 
+    /** The second is wrong by itself, which is seen before any order is sought. */
+    @Test
+    void when_twoThingsAreWrong_then_theEarlierIsToldThoughNothingWasReadByThen() {
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("insert", List.of(1L, "0-2"), List.of(1L, "0-2"));
+        ran("scan", List.of(2L, 3L), List.of(row(1, "0-2")));
+
+        isBroken("row 1: there is no order");
+        assertThat(found().atNanos()).hasValue(3_000_000L);
+        assertThat(found().signature()).isEqualTo("a row's changes and reads fit no order");
+    }
+
     @Test
     void when_twoInsertsOfOneKeySucceed_then_theSecondHasReplacedARow() {
         ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
