@@ -251,7 +251,7 @@ class RunTest {
                 .contains(
                         "two leaders",
                         "seed     9",
-                        "1.500000s virtual, event 4711",
+                        "1.500000s of the set-up, event 4711",
                         "--seed 9 --nodes 5");
         assertThat(folder.resolve("store/small/20261123T100000.000Z-s9/biplane.log"))
                 .content()

@@ -118,12 +118,12 @@ class SeedsTest {
                 "github");
         assertThat(session.run(command.toArray(String[]::new))).isEqualTo(70);
         assertThat(session.out())
-                .contains("2  CRASHED        1.500000s, event 77: two leaders")
+                .contains("2  CRASHED        1.500000s of the set-up, event 77: two leaders")
                 .contains("CRASHED             1 of 3", "worst   seed 2, CRASHED")
                 // The gravest first: a code host shows few.
                 .containsSubsequence(
                         "small.yaml,line=1,col=1::",
-                        "seed 2: 1.500000s, event 77: two leaders",
+                        "seed 2: 1.500000s of the set-up, event 77: two leaders",
                         "small.yaml,line=9,",
                         "seed 4: ");
         assertThat(table()).hasSize(4);

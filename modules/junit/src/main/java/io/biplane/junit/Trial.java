@@ -120,7 +120,7 @@ final class Trial {
                 results.add(new BiplaneEngine()
                         .drive(request(header, folder), scenario, leader, RunObserver.NONE));
             } catch (RunCrashed crash) {
-                return Run.of(TrialResult.crashed(seed, crash), leader);
+                return Run.of(TrialResult.crashed(seed, header, crash.after(results)), leader);
             }
             if (leader.thrown.isPresent()) {
                 RunResult result = RunResult.of(header, results);

@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.TestName;
 import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -74,14 +75,14 @@ record TrialResult(
     }
 
     /** Of a run that an invariant, or a mistake in the simulator, ended. */
-    static TrialResult crashed(long seed, RunCrashed crash) {
+    static TrialResult crashed(long seed, RunHeader header, RunCrashed crash) {
         SeedRun run = SeedRun.of(seed, crash);
         return new TrialResult(
                 seed,
                 SwarmRun.Verdict.BROKEN,
                 run.failures().get(0).toString(),
                 run.crash(),
-                Optional.empty(),
+                crash.result(header),
                 Optional.of(crash));
     }
 

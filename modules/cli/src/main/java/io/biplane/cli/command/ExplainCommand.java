@@ -173,6 +173,12 @@ final class ExplainCommand implements Callable<Integer> {
         Following following =
                 new Following(true, line.map(OptionalInt::of).orElse(OptionalInt.empty()), instant);
         RunResult result = repeated.run("to explain it", following);
+        // One that an invariant has stopped is shorter than its file says.
+        long ended = result.variants().stream()
+                .mapToLong(variant -> variant.trace().endedAtNanos())
+                .max()
+                .orElse(0);
+        instant.ifPresent(nanos -> checkWithin(nanos, ended));
         if (format.isJson()) {
             environment.out().print(JsonText.of(json -> write(json, result, instant)));
         } else {
@@ -191,16 +197,20 @@ final class ExplainCommand implements Callable<Integer> {
                 .orElse(0);
         try {
             long nanos = DurationText.parse(at.get());
-            if (nanos > horizon) {
-                throw CommandFailure.usage(String.format(
-                        Locale.ROOT,
-                        "--at: %s lies outside the run, which goes from 0s to %.3fs",
-                        at.get(),
-                        horizon / 1e9));
-            }
+            checkWithin(nanos, horizon);
             return OptionalLong.of(nanos);
         } catch (BadValue wrong) {
             throw CommandFailure.usage("--at: " + wrong.getMessage());
+        }
+    }
+
+    private void checkWithin(long nanos, long endNanos) {
+        if (nanos > endNanos) {
+            throw CommandFailure.usage(String.format(
+                    Locale.ROOT,
+                    "--at: %s lies outside the run, which goes from 0s to %.3fs",
+                    at.orElseThrow(),
+                    endNanos / 1_000_000 / 1e3));
         }
     }
 

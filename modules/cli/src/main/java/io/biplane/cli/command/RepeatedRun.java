@@ -13,6 +13,7 @@ import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 
 import java.io.IOException;
 import java.util.List;
@@ -94,6 +95,8 @@ final class RepeatedRun {
                     .following(following)
                     .keepingMessagesOf(messagesOf);
             return environment.engine().get().run(request, RunObserver.NONE);
+        } catch (RunCrashed crash) {
+            return crash.result(header).orElseThrow(() -> crash);
         }
     }
 }

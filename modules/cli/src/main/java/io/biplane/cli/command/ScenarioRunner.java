@@ -20,6 +20,7 @@ import io.biplane.report.console.Style;
 import io.biplane.report.console.Summary;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
@@ -36,7 +37,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Runs one scenario file: makes its folder, prints, and has the reports written. */
@@ -62,8 +62,9 @@ final class ScenarioRunner {
      * Runs a scenario.
      *
      * @param again flags for the replay command, seed apart
-     * @throws RunCrashed after everything about it was printed, but for a divergence, which is left
-     *     to the caller
+     * @return as far as it came, if it broke an invariant
+     * @throws RunCrashed when code threw; after everything about it was printed, but for a
+     *     divergence, which is left to the caller
      */
     RunResult run(ScenarioFile file, List<String> again) {
         try (Interruption.Polling polling = environment.interruption().poll()) {
@@ -106,8 +107,30 @@ final class ScenarioRunner {
         long startedAt = environment.nanos().getAsLong();
         LiveConsole console = new LiveConsole(environment.out(), flags.console(environment, style));
         RunObserver observer = flags.isJson() ? RunObserver.NONE : console;
-        RunResult result = simulate(
-                folder, header, new NotingObserver(observer, environment.timings(), checkpoints));
+        RunResult result;
+        try {
+            result = simulate(
+                    folder,
+                    header,
+                    new NotingObserver(observer, environment.timings(), checkpoints));
+        } catch (RunCrashed crash) {
+            log(crash, folder);
+            Optional<RunResult> soFar = crash.result(header);
+            if (soFar.isPresent()) {
+                end(soFar.get(), folder, console, startedAt);
+            }
+            if (soFar.isPresent() && crash.isOfInvariant()) {
+                return soFar.get();
+            }
+            reportCrash(crash, header, folder);
+            throw crash;
+        }
+        end(result, folder, console, startedAt);
+        return result;
+    }
+
+    private void end(RunResult result, RunFolder folder, LiveConsole console, long startedAt)
+            throws IOException {
         long wallNanos = environment.nanos().getAsLong() - startedAt;
         environment.timings().enter(Timings.Phase.REPORTS);
         writeReports(result, folder);
@@ -116,7 +139,6 @@ final class ScenarioRunner {
                 environment.now().get(), result.verdict() + " in " + wallNanos / 1_000_000 + " ms");
         folder.complete(environment.now().get());
         print(result, folder, console, wallNanos);
-        return result;
     }
 
     private RunResult simulate(RunFolder folder, RunHeader header, RunObserver observer)
@@ -133,39 +155,42 @@ final class ScenarioRunner {
                     .keepingMessagesOf(flags.messages().stepOf(header.first()));
             return engine.run(request, observer);
         } catch (RunCrashed crash) {
-            reportCrash(crash, header, folder);
             throw crash;
         } catch (RuntimeException failure) {
             // Outside any event: setting a variant up, or closing its files.
-            RunCrashed crash = new RunCrashed(header.first().variant(), 0, 0, failure);
-            reportCrash(crash, header, folder);
-            throw crash;
+            throw new RunCrashed(header.first().variant(), 0, 0, failure);
         }
     }
 
-    private void reportCrash(RunCrashed crash, RunHeader header, RunFolder folder)
-            throws IOException {
+    /** Before any report is written, which may fail, too. */
+    private void log(RunCrashed crash, RunFolder folder) throws IOException {
+        StringWriter trace = new StringWriter();
+        crash.printStackTrace(new PrintWriter(trace));
+        folder.log(environment.now().get(), RunFolder.STOPPED + crash.place() + "\n" + trace);
+    }
+
+    private void reportCrash(RunCrashed crash, RunHeader header, RunFolder folder) {
         environment.out().flush();
         if (ReplayDiverged.in(crash).isPresent()) {
-            // No fault of the simulator's; whoever turns it into an exit code says it.
-            folder.log(environment.now().get(), "the replay diverged: " + crash.getMessage());
-            return;
+            return; // No fault of the simulator's; whoever turns it into an exit code says it.
         }
         String variant = crash.variant().label().isEmpty() ? "" : "  variant " + crash.variant();
         List<String> lines = List.of(
                 style.bad("biplane: the simulator failed: " + crash.getMessage()),
                 "  scenario " + header.file() + variant,
                 "  seed     " + header.first().seed(),
-                "  time     " + String.format(Locale.ROOT, "%.6fs", crash.virtualNanos() / 1e9)
-                        + " virtual, event " + crash.eventNumber(),
+                "  time     " + crash.place(),
                 "  build    " + header.buildId(),
                 "  log      " + folder.path().resolve("biplane.log"),
                 "  replay   " + header.replayCommand(),
                 "  explain  biplane explain " + folder.path());
         lines.forEach(line -> environment.err().print(line + "\n"));
-        StringWriter trace = new StringWriter();
-        crash.printStackTrace(new PrintWriter(trace));
-        folder.log(environment.now().get(), "crash\n" + String.join("\n", lines) + "\n" + trace);
+    }
+
+    private static boolean isOfBrokenInvariant(RunResult result) {
+        return result.variants().stream()
+                .flatMap(variant -> variant.findings().checks().stream())
+                .anyMatch(check -> check.kind() == CheckResult.Kind.INVARIANT);
     }
 
     private void writeReports(RunResult result, RunFolder folder) throws IOException {
@@ -192,6 +217,9 @@ final class ScenarioRunner {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
             summary.end(result, report(folder), wallNanos);
+            if (isOfBrokenInvariant(result)) {
+                console.line("  explain biplane explain " + folder.path());
+            }
         }
         if (consoleFlags.isAnnotating()) {
             CodeHost.tell(Annotations.of(result), environment, console::line);

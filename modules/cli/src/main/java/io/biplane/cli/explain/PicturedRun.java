@@ -14,9 +14,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
-import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
@@ -35,7 +33,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -49,7 +46,7 @@ public final class PicturedRun {
     private final CliEnvironment environment;
     private final Path folder;
     private final RunHeader header;
-    /** Digests of the variants; none of a run that crashed. */
+    /** Digests of the variants; none of a run that has left no results. */
     private final List<String> recorded;
 
     private PicturedRun(
@@ -120,10 +117,10 @@ public final class PicturedRun {
                     follow.isPresent()
                             ? followed(log, follow.get())
                             : new Violations(log).of(crash));
-            if (follow.isEmpty()) {
-                crashedAt = OptionalLong.of(crash.virtualNanos() - log.zeroNanos());
-                result = before(scenario, crashedAt.getAsLong());
-            }
+            Optional<RunResult> soFar = crash.result(headerOf(scenario));
+            soFar.ifPresent(run -> check(variant, run));
+            result = soFar.map(run -> run.variants().get(0));
+            crashedAt = crash.atNanos();
         }
         Told told = new Told(
                 scenario.variant().label(),
@@ -164,40 +161,13 @@ public final class PicturedRun {
         }
         Narrator narrator = new Narrator(result.get());
         List<String> words = new ArrayList<>();
-        crashedAt.ifPresent(nanos -> words.addAll(narrator.troubles(nanos - 1)));
+        // Of the recovery behind the horizon a result knows nothing.
+        long endedAt = result.get().trace().endedAtNanos();
+        crashedAt.stream()
+                .filter(nanos -> nanos > 0 && nanos <= endedAt)
+                .forEach(nanos -> words.addAll(narrator.troubles(nanos - 1)));
         words.addAll(narrator.tell(Optional.empty(), OptionalLong.empty()));
         return words;
-    }
-
-    /** The run as far as it came, which has results; empty when it crashed before its zero. */
-    private Optional<VariantResult> before(Scenario scenario, long crashedNanos)
-            throws IOException {
-        if (crashedNanos <= 0) {
-            return Optional.empty();
-        }
-        say(String.format(
-                Locale.ROOT,
-                "it ends with an invariant at %.3f s; once more until there, for what went before",
-                crashedNanos / 1e9));
-        try (Aside aside = Aside.create();
-                Interruption.Polling polling = environment.interruption().poll()) {
-            RunRequest request = new RunRequest(
-                            headerOf(scenario),
-                            aside.path(),
-                            Long.MAX_VALUE,
-                            environment.interruption()::isRequested)
-                    .inspecting(new Inspection(
-                            Long.MAX_VALUE, crashedNanos - 1, (at, number, event) -> {}))
-                    .following(Following.SLOWEST);
-            return Optional.of(environment
-                    .engine()
-                    .get()
-                    .run(request, RunObserver.NONE)
-                    .variants()
-                    .get(0));
-        } catch (RunCrashed again) {
-            return Optional.empty(); // its last words broke it, too; the picture tells of them
-        }
     }
 
     private void say(String text) {

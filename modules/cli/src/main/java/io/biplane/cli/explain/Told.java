@@ -14,8 +14,7 @@ import java.util.Optional;
  *
  * @param label of the variant; empty when nothing is compared
  * @param words about its outages and slowest operations; none when somebody is followed
- * @param result of a run that crashed, as far as it came; empty when it crashed at once, or when
- *     somebody is followed in it
+ * @param result as far as the run came; empty when it has stopped and could not tell even that
  * @param picture empty when nothing was asked and nothing is broken, or nothing led to it
  * @param page with the picture
  */

@@ -199,9 +199,9 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                                 .filter(found -> found.name().equals(failure.name()))
                                 .flatMapToLong(found -> found.atNanos().stream())
                                 .filter(at -> at > 0)));
-        long end = judged.run().crash().isEmpty()
-                ? ends.min().orElse(scenario.horizonNanos())
-                : judged.endedAtNanos() + ROUND_NANOS;
+        long end = judged.run().isStopped()
+                ? judged.endedAtNanos() + ROUND_NANOS
+                : ends.min().orElse(scenario.horizonNanos());
         return Math.min(
                 scenario.horizonNanos(), (end + ROUND_NANOS - 1) / ROUND_NANOS * ROUND_NANOS);
     }

@@ -3,7 +3,6 @@ package io.biplane.cli.shrink;
 import io.biplane.cli.explain.Narrator;
 import io.biplane.cli.shrink.Sentences.Sentence;
 import io.biplane.cli.store.Aside;
-import io.biplane.kernel.sim.RunStopped;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.model.Scenario;
@@ -87,10 +86,7 @@ final class Chronology implements RunObserver {
     private List<String> ofCrashed(RunCrashed crash) {
         ConeReader cone = read(new Violations(log).of(crash));
         List<String> ranges = cone.rangesConcerned();
-        String where = crash.getCause() instanceof RunStopped stopped
-                        && !stopped.host().isEmpty()
-                ? " on " + stopped.host()
-                : "";
+        String where = crash.host().isEmpty() ? "" : " on " + crash.host();
         String about = ranges.isEmpty() ? "" : ", over " + String.join(" and ", ranges);
         List<Sentence> causes = new ArrayList<>(Sentences.of(cone.picture()));
         causes.add(new Sentence(

@@ -76,6 +76,6 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
         };
         return SeedRun.measure(engine, header(scenario), interrupted, clock)
                 .map(run -> new Judged(
-                        run, run.crash().isEmpty() ? scenario.horizonNanos() : reached[0], fired));
+                        run, run.isStopped() ? reached[0] : scenario.horizonNanos(), fired));
     }
 }

@@ -18,6 +18,9 @@ import java.util.Locale;
  * @param path below it; exists
  */
 public record RunFolder(Path root, Path path) {
+    /** In the log, before the place at which an invariant or an exception has stopped the run. */
+    public static final String STOPPED = "the run has stopped at ";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT);
 

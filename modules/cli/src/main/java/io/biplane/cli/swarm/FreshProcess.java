@@ -2,6 +2,7 @@ package io.biplane.cli.swarm;
 
 import io.biplane.cli.process.FreshJvm;
 import io.biplane.cli.store.ReplayLine;
+import io.biplane.cli.store.RunFolder;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
@@ -26,11 +27,8 @@ import java.util.regex.Pattern;
 record FreshProcess(BooleanSupplier interrupted) {
     private static final long POLL_MILLIS = 100;
 
-    /** How {@link SeedRun#crash()} says where a run stopped. */
-    private static final Pattern STOPPED = Pattern.compile("([0-9.]+)s, event ([0-9]+): ");
-
-    /** What stands between the same two in the log of a run that has crashed. */
-    private static final String LOGGED_STOP = "s virtual, event ";
+    /** Where the log of a run says that it has stopped. */
+    private static final Pattern STOPPED = Pattern.compile(RunFolder.STOPPED + "(.*)");
 
     /**
      * Compares a run with one in another process.
@@ -94,20 +92,17 @@ record FreshProcess(BooleanSupplier interrupted) {
         Path log = folder.resolve("biplane.log");
         String logged =
                 Files.isRegularFile(log) ? Files.readString(log, StandardCharsets.UTF_8) : "";
-        if (line.isEmpty() && !logged.contains(LOGGED_STOP)) {
+        Matcher stopped = STOPPED.matcher(logged);
+        boolean isStopped = stopped.find();
+        if (line.isEmpty() && !isStopped) {
             throw new IOException("its process ended with " + exitCode
                     + " before the run did; what it said is in output.txt there");
         }
-        boolean isSame;
-        if (run.ending() == SeedRun.Ending.CRASHED) {
-            Matcher stopped = STOPPED.matcher(run.crash());
-            isSame = stopped.find()
-                    && logged.contains(stopped.group(1) + LOGGED_STOP + stopped.group(2));
-        } else {
-            isSame = line.map(ReplayLine::digests)
-                    .equals(Optional.of(
-                            run.variants().stream().map(SeedRun.Variant::digest).toList()));
-        }
+        List<String> digests =
+                run.variants().stream().map(SeedRun.Variant::digest).toList();
+        boolean isSame = isStopped
+                ? run.crash().contains(stopped.group(1) + ": ")
+                : line.get().digests().equals(digests);
         return isSame ? SwarmRun.Confirmation.SAME : SwarmRun.Confirmation.DIFFERENT;
     }
 }

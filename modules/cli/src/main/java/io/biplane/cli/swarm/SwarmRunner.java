@@ -23,6 +23,7 @@ import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -375,6 +376,11 @@ final class SwarmRunner {
             return ExitCode.INTERRUPTED;
         }
         if (swarm.runs().stream()
+                .flatMap(run -> run.run().stream())
+                .anyMatch(run -> run.ending() == SeedRun.Ending.CRASHED)) {
+            return ExitCode.INTERNAL;
+        }
+        if (swarm.runs().stream()
                 .anyMatch(run -> run.confirmation() == SwarmRun.Confirmation.DIFFERENT)) {
             return ExitCode.DIVERGED;
         }
@@ -390,10 +396,10 @@ final class SwarmRunner {
         return switch (code) {
             case OK -> "HELD";
             case INCONCLUSIVE -> "INCONCLUSIVE";
-            case BROKEN -> "BROKEN";
+            case BROKEN, INTERNAL -> "BROKEN";
             case DIVERGED -> "DIVERGED";
             case INTERRUPTED -> "INTERRUPTED";
-            case BAD_SCENARIO, USAGE, INTERNAL -> throw new IllegalArgumentException("" + code);
+            case BAD_SCENARIO, USAGE -> throw new IllegalArgumentException("" + code);
         };
     }
 

@@ -3,9 +3,8 @@ package io.biplane.cli.blame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.cli.Planted;
 import io.biplane.cli.Session;
-import io.biplane.kernel.fault.HostFault;
-import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -15,19 +14,12 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code blame} of a run that an invariant has ended, and which so has no results. */
+/** {@code blame} of a run that an invariant has stopped. */
 class BlamedInvariantTest {
-    private static final ScenarioEngine REAL = ScenarioEngine.installed().orElseThrow();
-
-    /**
-     * The disk of n3 keeps nothing, which shows when n3 comes back from a loss of power. So the run
-     * can be saved until it is drawn who loses power, and not from there on.
-     */
+    /** With a bad disk in n3 the run can be saved until it is drawn who loses power. */
     private static final String ONE_OF_THREE = """
             scenario: one node loses power
             clusters: { e: { nodes: 3, version: "24.1", storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
@@ -41,23 +33,9 @@ class BlamedInvariantTest {
     @TempDir
     private Path folder;
 
-    /** No step announces the fault, so that no invariant allows for it. */
-    private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
-        InvocationHandler planting = (proxy, method, arguments) -> {
-            if (method.getName().equals("simulationMade")) {
-                Simulation simulation = (Simulation) arguments[1];
-                simulation.at(
-                        1_500_000_000L,
-                        () -> simulation.host("n3").begin(new HostFault.LostSyncs()));
-            }
-            return method.invoke(observer, arguments);
-        };
-        return REAL.run(request, observing(planting));
-    }
-
     /** Has a second mistake, which ends each run in which another node loses its power. */
     private static RunResult withTwoMistakes(RunRequest request, RunObserver observer) {
-        return losingSyncs(request, observing((proxy, method, arguments) -> {
+        return Planted.lostSyncs().run(request, Planted.observing((proxy, method, arguments) -> {
             if (method.getName().equals("stepFired")
                     && arguments[0] instanceof FaultWindow window
                     && !window.label().endsWith("n3")) {
@@ -67,13 +45,8 @@ class BlamedInvariantTest {
         }));
     }
 
-    private static RunObserver observing(InvocationHandler handler) {
-        return (RunObserver) Proxy.newProxyInstance(
-                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, handler);
-    }
-
     private String blame(String horizon) throws Exception {
-        return blame(horizon, BlamedInvariantTest::losingSyncs);
+        return blame(horizon, Planted.lostSyncs());
     }
 
     private String blame(String horizon, ScenarioEngine engine) throws Exception {

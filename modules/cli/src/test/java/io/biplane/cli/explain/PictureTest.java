@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.biplane.cli.Planted;
 import io.biplane.cli.Session;
 import io.biplane.kernel.fault.HostFault;
-import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
@@ -22,8 +22,6 @@ import io.biplane.testkit.Golden;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,28 +101,21 @@ class PictureTest {
 
     /** Disks that say a write is durable and keep none, without a step that announces it. */
     private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
-        InvocationHandler planting = (proxy, method, arguments) -> {
-            if (method.getName().equals("simulationMade")) {
-                Simulation simulation = (Simulation) arguments[1];
-                simulation.at(
+        return Planted.in((scenario, simulation) -> simulation.at(
                         1_500_000_000L,
                         () -> simulation
                                 .hosts()
-                                .forEach(host -> host.begin(new HostFault.LostSyncs())));
-            }
-            return method.invoke(observer, arguments);
-        };
-        return REAL.run(request, (RunObserver) Proxy.newProxyInstance(
-                RunObserver.class.getClassLoader(), new Class<?>[] {RunObserver.class}, planting));
+                                .forEach(host -> host.begin(new HostFault.LostSyncs()))))
+                .run(request, observer);
     }
 
     /**
-     * The folder of a run that ends with an invariant, and has no result. In later versions stores
-     * have promised each other support, and the first such promise ends it.
+     * The folder of a run that an invariant has stopped. In later versions stores have promised
+     * each other support, and the first such promise ends it.
      */
     private String crashed(ScenarioEngine losing) throws Exception {
         String old = SMALL.replace("nodes: 3", "nodes: 3, version: \"24.1\"");
-        return runWhole(losing, 70, old + """
+        return runWhole(losing, 1, old + """
                 timeline: [{ at: 2s, power_off: [n1, n2, n3], for: 200ms }]
                 """);
     }
@@ -136,7 +127,6 @@ class PictureTest {
         check("invariant", picture(losing, run));
     }
 
-    /** A run that an invariant ended has no results; it is made again until just before. */
     @Test
     void of_a_run_that_crashed_it_is_told_what_went_before() throws Exception {
         ScenarioEngine losing = PictureTest::losingSyncs;
@@ -155,6 +145,9 @@ class PictureTest {
         Session json = session(losing);
         assertThat(json.run("explain", run, "--format", "json")).isZero();
         assertThat(json.out()).contains("\"operations\"", "\"picture\"");
+        // As when its process was ended before the reports were written.
+        Files.delete(Path.of(run, "replay.txt"));
+        assertThat(session(losing).run("explain", run)).isZero();
         Session operation = session(losing);
         assertThat(operation.run("explain", run, "--op", "1")).isEqualTo(2);
         assertThat(operation.err()).contains("crashed", "biplane explain " + run);

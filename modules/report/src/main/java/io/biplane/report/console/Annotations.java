@@ -38,6 +38,7 @@ public final class Annotations {
 
         static Kind of(CheckResult check) {
             return switch (check.kind()) {
+                case INVARIANT, EXCEPTION -> CRASH;
                 case ALWAYS -> CHECK;
                 case STEP -> STEP;
                 case SOMETIMES -> ABSENCE;
@@ -101,7 +102,7 @@ public final class Annotations {
         Annotations ofSweep = new Annotations();
         int runs = 0;
         for (SeedRun run : sweep.runs()) {
-            if (run.ending() == SeedRun.Ending.CRASHED) {
+            if (run.isStopped()) {
                 runs++;
                 ofSweep.add(
                         new Broken(

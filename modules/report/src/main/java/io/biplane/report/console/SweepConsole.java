@@ -66,7 +66,7 @@ public final class SweepConsole {
     }
 
     private static String outages(SeedRun run) {
-        if (run.ending() == SeedRun.Ending.CRASHED) {
+        if (run.isStopped()) {
             return run.crash();
         }
         return run.variants().stream()
@@ -236,7 +236,7 @@ public final class SweepConsole {
     }
 
     private static String outage(SeedRun run) {
-        return run.ending() == SeedRun.Ending.CRASHED
+        return run.isStopped()
                 ? ": " + run.crash()
                 : ", longest outage " + duration(run.outageNanos());
     }

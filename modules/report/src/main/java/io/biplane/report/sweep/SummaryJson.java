@@ -71,7 +71,7 @@ final class SummaryJson {
 
     private void run(Sweep sweep, SeedRun run) throws IOException {
         json.writeStartObject();
-        if (!run.crash().isEmpty()) {
+        if (run.isStopped()) {
             json.writeStringField("crash", run.crash());
         }
         number("longest_outage_ns", run.outageNanos());

@@ -118,15 +118,7 @@ public final class BiplaneEngine implements ScenarioEngine {
                 new World.Plan(scenario, isWireChecked),
                 folder(request, scenario),
                 observer)) {
-            try {
-                return run.run(driver);
-            } catch (RuntimeException | Error failure) {
-                throw new RunCrashed(
-                        scenario.variant(),
-                        run.simulation().nowNanos(),
-                        run.simulation().eventCount(),
-                        failure);
-            }
+            return run.run(driver);
         }
     }
 
@@ -138,7 +130,7 @@ public final class BiplaneEngine implements ScenarioEngine {
         List<Throwable> failures = new ArrayList<>();
         for (FutureTask<Optional<VariantResult>> task : tasks) {
             try {
-                task.get().ifPresent(results::add);
+                task.get().filter(result -> failures.isEmpty()).ifPresent(results::add);
             } catch (ExecutionException failed) {
                 failures.add(failed.getCause());
             } catch (InterruptedException stopped) {
@@ -149,6 +141,9 @@ public final class BiplaneEngine implements ScenarioEngine {
         if (!failures.isEmpty()) {
             if (failures.get(0) instanceof Error error) {
                 throw error;
+            }
+            if (failures.get(0) instanceof RunCrashed crash) {
+                throw crash.after(results);
             }
             throw (RuntimeException) failures.get(0);
         }

@@ -8,7 +8,6 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cause.Explainer;
 import io.biplane.testbed.client.Loads;
-import io.biplane.testbed.client.SetUpFailed;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.MessageLog;
@@ -23,6 +22,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Tick;
 import io.biplane.testbed.runner.api.CheckResult;
+import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.ThresholdResult;
@@ -71,21 +71,9 @@ final class VariantOutcome {
         this.span = span;
     }
 
-    /**
-     * A run that never got as far as its zero: that is the file's doing, so it failed with nothing
-     * measured.
-     */
+    /** A run that never got as far as its zero: it failed with nothing measured. */
     static VariantResult ofFailedSetUp(
-            Scenario scenario, Simulation simulation, SetUpFailed failure) {
-        CheckResult check = new CheckResult(
-                "set_up",
-                CheckResult.Kind.ALWAYS,
-                Outcome.BROKEN,
-                failure.getMessage(),
-                OptionalLong.empty(),
-                Optional.empty(),
-                failure.getMessage(),
-                scenario.clusters().get(0).position());
+            Scenario scenario, Simulation simulation, CheckResult check) {
         return new VariantResult(
                 scenario.variant(),
                 RunVerdict.FAILED,
@@ -120,7 +108,6 @@ final class VariantOutcome {
             Optional<Explainer> explainer) {}
 
     VariantResult result(Seen seen, boolean interrupted) {
-        Simulation simulation = seen.world().simulation();
         List<CheckResult> checks = new ArrayList<>();
         scenario.expectations()
                 .always()
@@ -135,9 +122,7 @@ final class VariantOutcome {
                     .filter(StepOutcome::isMistake)
                     .forEach(step -> checks.add(notAsWritten(step)));
         }
-        long endNanos = span.untilNanos();
-        List<Samples.Window> calms = Phases.calms(faults, endNanos);
-        loads.samples().forEach(samples -> samples.setCalms(calms));
+        markCalms();
         List<ThresholdResult> thresholds = new ThresholdEvaluator(
                         scenario, faults, loads.samples(), recorder::countBetween, span)
                 .evaluate(scenario.expectations().thresholds());
@@ -150,21 +135,50 @@ final class VariantOutcome {
                 notes.add("no operation of any load was due");
             }
         }
+        return result(
+                seen,
+                verdict(checks, thresholds, notes, interrupted),
+                new VariantResult.Findings(checks, thresholds, measures(), notes, steps));
+    }
+
+    /**
+     * Of a run that has stopped. What its file expects is not judged: that is of a whole run, and
+     * the cluster is left in the middle of an event.
+     */
+    VariantResult stopped(Seen seen, CheckResult cause) {
+        markCalms();
+        List<String> notes = List.of("the run has stopped there; what it expects is not judged");
+        List<StepOutcome> over = steps.stream()
+                .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED
+                        && step.ending() != StepOutcome.Ending.CUT_OFF)
+                .toList();
+        return result(
+                seen,
+                RunVerdict.FAILED,
+                new VariantResult.Findings(List.of(cause), List.of(), measures(), notes, over));
+    }
+
+    private List<Measure> measures() {
+        long endNanos = span.untilNanos();
+        return LoadMeasures.ofRun(
+                loads.samples(), kind -> recorder.countBetween(kind, 0, endNanos), endNanos);
+    }
+
+    private void markCalms() {
+        List<Samples.Window> calms = Phases.calms(faults, span.untilNanos());
+        loads.samples().forEach(samples -> samples.setCalms(calms));
+    }
+
+    private VariantResult result(Seen seen, RunVerdict verdict, VariantResult.Findings findings) {
+        Simulation simulation = seen.world().simulation();
+        long endNanos = span.untilNanos();
         List<Phase> phases = Phases.of(faults, loads.samples(), span);
         return new VariantResult(
                 scenario.variant(),
-                verdict(checks, thresholds, notes, interrupted),
+                verdict,
                 trace(simulation, endNanos),
                 traffic(seen, phases, endNanos),
-                new VariantResult.Findings(
-                        checks,
-                        thresholds,
-                        LoadMeasures.ofRun(
-                                loads.samples(),
-                                kind -> recorder.countBetween(kind, 0, endNanos),
-                                endNanos),
-                        notes,
-                        steps),
+                findings,
                 new VariantResult.Course(
                         faults,
                         seen.lanes(),

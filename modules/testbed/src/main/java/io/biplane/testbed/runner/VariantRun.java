@@ -36,12 +36,16 @@ import io.biplane.testbed.path.Waited;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.Tick;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.budget.ClusterHealth;
 import io.biplane.testbed.runner.driven.DrivenRun;
 import io.biplane.testbed.runner.driven.Driver;
+import io.biplane.testbed.runner.driven.Stop;
+import io.biplane.testbed.runner.expect.EarlyEnds;
 import io.biplane.testbed.runner.step.StepWatch;
 
 import java.nio.file.Path;
@@ -76,6 +80,7 @@ final class VariantRun implements AutoCloseable {
     private final World world;
     private final Loads loads;
     private final Recording recording;
+    private final Stop stop;
     private final RunRecorder recorder;
     private final MessageRecorder messages;
     private final RunFacts facts;
@@ -98,6 +103,7 @@ final class VariantRun implements AutoCloseable {
         this.paths = new PathRecorder(losses, this::waited, this::processEnd, request.following());
         this.world = new World(plan, new PathListener(paths, observer));
         this.loads = world.loads();
+        this.stop = new Stop(scenario.variant(), simulation(), recording.isKept());
         this.facts = new RunFacts(addresses());
         this.recorder = new RunRecorder(
                 world.clusters().all().stream().map(SimCluster::name).toList(),
@@ -150,7 +156,7 @@ final class VariantRun implements AutoCloseable {
         return facts.processEnd(host, fromNanos, untilNanos);
     }
 
-    Simulation simulation() {
+    private Simulation simulation() {
         return world.simulation();
     }
 
@@ -188,32 +194,49 @@ final class VariantRun implements AutoCloseable {
     /**
      * Runs as far as the driver leads, or until the user interrupts; a cluster that cannot be set
      * up so is a result, too.
+     *
+     * @throws RunCrashed when an invariant broke, or code threw
      */
     VariantResult run(Driver driver) {
-        observer.variantStarted(scenario);
-        observer.simulationMade(scenario, simulation());
+        VariantResult result;
         try {
-            setUp();
-        } catch (SetUpFailed failure) {
-            observer.simulated(scenario);
-            recording.history(List.of());
-            VariantResult result = VariantOutcome.ofFailedSetUp(scenario, simulation(), failure);
+            observer.variantStarted(scenario);
+            observer.simulationMade(scenario, simulation());
+            result = setUpAndRun(driver);
             observer.variantEnded(result);
-            return result;
+        } catch (RuntimeException | Error failure) {
+            throw stop.by(failure);
+        }
+        if (stop.crash().isPresent()) {
+            throw stop.crash().get().with(result);
+        }
+        return result;
+    }
+
+    private VariantResult setUpAndRun(Driver driver) {
+        try {
+            world.setUp(() -> {
+                observer.booted(scenario);
+                observer.progress(scenario, -1);
+            });
+            world.settle();
+        } catch (SetUpFailed failure) {
+            return notSetUp(EarlyEnds.check(scenario, failure));
+        } catch (RuntimeException | Error failure) {
+            return notSetUp(EarlyEnds.check(scenario, stop.hold(failure)));
         }
         return runFromZero(driver);
     }
 
-    private void setUp() {
-        world.setUp(() -> {
-            observer.booted(scenario);
-            observer.progress(scenario, -1);
-        });
-        world.settle();
+    private VariantResult notSetUp(CheckResult broken) {
+        observer.simulated(scenario);
+        recording.history(List.of());
+        return VariantOutcome.ofFailedSetUp(scenario, simulation(), broken);
     }
 
     private VariantResult runFromZero(Driver driver) {
         long zero = simulation().nowNanos();
+        stop.startAtZero();
         world.forkAfter(zero);
         recorder.startAt(zero);
         messages.startAt(zero);
@@ -225,9 +248,9 @@ final class VariantRun implements AutoCloseable {
         follow(zero, targets);
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);
         Timeline timeline = timeline(executor, targets, zero);
-        loads.start();
+        stop.attempt(loads::start);
         Driven driven = new Driven(zero, timeline, targets);
-        driver.drive(driven);
+        stop.attempt(() -> driver.drive(driven));
         long ended = driven.end();
         recorder.endAt(simulation().nowNanos());
         List<FaultWindow> faults = timeline.windows();
@@ -238,7 +261,7 @@ final class VariantRun implements AutoCloseable {
                 new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
         timeline.end();
         if (!interrupted) {
-            loads.end(scenario.times().graceNanos());
+            stop.attempt(() -> loads.end(scenario.times().graceNanos()));
         }
         seconds.ended(ended, loads.samples());
         rows.ended(ended, loads.samples());
@@ -250,25 +273,18 @@ final class VariantRun implements AutoCloseable {
                 faults,
                 new Samples.Window(warmupNanos(), ended));
         if (!interrupted) {
-            executor.end();
-            recover(targets);
-            loads.readFinalState();
+            stop.attempt(() -> recover(executor, targets));
         }
         observer.simulated(scenario);
         recording.history(loads.history().events());
-        VariantResult result = outcome.result(
-                new VariantOutcome.Seen(
-                        world,
-                        targets::nameOf,
-                        ticks,
-                        lanes,
-                        kept,
-                        recording.isKept()
-                                ? Optional.of(explainer(targets, reasons, ended))
-                                : Optional.empty()),
-                interrupted);
-        observer.variantEnded(result);
-        return result;
+        Optional<Explainer> explainer = recording.isKept()
+                ? Optional.of(explainer(targets, reasons, ended))
+                : Optional.empty();
+        VariantOutcome.Seen seen =
+                new VariantOutcome.Seen(world, targets::nameOf, ticks, lanes, kept, explainer);
+        return stop.crash()
+                .map(crash -> outcome.stopped(seen, EarlyEnds.check(scenario, crash)))
+                .orElseGet(() -> outcome.result(seen, interrupted));
     }
 
     private void follow(long zero, TargetResolver targets) {
@@ -451,18 +467,23 @@ final class VariantRun implements AutoCloseable {
         /** Nothing more is to come; the result is where it ended. */
         private long end() {
             reading.ifPresent(TraceReading::close);
-            return at;
+            return Math.min(at, simulation().nowNanos() - zero);
         }
     }
 
-    /** Waits until what was healed has recovered, and what clients gave up is answered. */
-    private void recover(TargetResolver targets) {
+    /**
+     * Heals, waits until all has recovered and what clients gave up is answered, and reads what is
+     * there in the end.
+     */
+    private void recover(VerbExecutor executor, TargetResolver targets) {
+        executor.end();
         ClusterHealth health = health(targets);
         long latest = simulation().nowNanos() + RECOVERY_NANOS;
         while (simulation().nowNanos() < latest && (loads.areAwaiting() || !health.isWhole())) {
             simulation().runFor(SECOND_NANOS);
         }
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
+        loads.readFinalState();
     }
 
     @Override

@@ -33,6 +33,10 @@ public record CheckResult(
     public enum Kind {
         ALWAYS,
         SOMETIMES,
-        STEP
+        STEP,
+        /** What has to hold in any run, and has stopped this one. */
+        INVARIANT,
+        /** Code threw, which has stopped the run. */
+        EXCEPTION
     }
 }

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * A whole run: all variants of one scenario with one seed.
  *
- * @param variants in the order of {@link RunHeader#scenarios()}; fewer when the run was interrupted
+ * @param variants in the order of {@link RunHeader#scenarios()}; fewer when the run was
+ *     interrupted, or has stopped in one
  * @param verdict the worst of the variants', or INTERRUPTED
  */
 public record RunResult(RunHeader header, List<VariantResult> variants, RunVerdict verdict) {

@@ -1,12 +1,17 @@
 package io.biplane.testbed.runner.api;
 
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Note;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /**
  * Executes scenarios. Found as a service ({@code META-INF/services}), so that the command and the
@@ -16,7 +21,7 @@ public interface ScenarioEngine {
     /**
      * Runs every scenario of the request, in order, on the calling thread.
      *
-     * @throws RunCrashed when an invariant of the simulator itself broke, or its code failed
+     * @throws RunCrashed when an invariant broke, or code threw
      */
     RunResult run(RunRequest request, RunObserver observer);
 
@@ -33,25 +38,64 @@ public interface ScenarioEngine {
         return ServiceLoader.load(ScenarioEngine.class).findFirst();
     }
 
-    /** The simulator itself failed; carries what is needed to see it again. */
+    /**
+     * A run has stopped before its end: an invariant was broken, or code threw. Carries what is
+     * needed to see it again, and what happened until then.
+     */
     final class RunCrashed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Variant variant;
         private final long virtualNanos;
         private final long eventNumber;
+        private final transient OptionalLong atNanos;
+        private final transient List<VariantResult> results;
 
         /**
-         * A crash in one variant's run.
+         * A crash before a variant's zero, or outside its run.
          *
          * @param virtualNanos virtual time of the event, from the simulation's own start
          * @param eventNumber how many events were executed before it
          */
         public RunCrashed(Variant variant, long virtualNanos, long eventNumber, Throwable cause) {
-            super(cause.getMessage(), cause);
+            this(variant, virtualNanos, eventNumber, cause, OptionalLong.empty(), List.of());
+        }
+
+        private RunCrashed(
+                Variant variant,
+                long virtualNanos,
+                long eventNumber,
+                Throwable cause,
+                OptionalLong atNanos,
+                List<VariantResult> results) {
+            super(words(origin(cause)), cause);
             this.variant = variant;
             this.virtualNanos = virtualNanos;
             this.eventNumber = eventNumber;
+            this.atNanos = atNanos;
+            this.results = List.copyOf(results);
+        }
+
+        /** The same in a run that had its zero at that instant of the simulation. */
+        public RunCrashed since(long zeroNanos) {
+            OptionalLong at = OptionalLong.of(virtualNanos - zeroNanos);
+            return new RunCrashed(variant, virtualNanos, eventNumber, getCause(), at, results);
+        }
+
+        /** The same with what its variant came to until then. */
+        public RunCrashed with(VariantResult own) {
+            return having(List.of(own));
+        }
+
+        /** The same behind variants that came to their end. */
+        public RunCrashed after(List<VariantResult> earlier) {
+            return results.isEmpty()
+                    ? this
+                    : having(Stream.concat(earlier.stream(), results.stream()).toList());
+        }
+
+        private RunCrashed having(List<VariantResult> soFar) {
+            return new RunCrashed(variant, virtualNanos, eventNumber, getCause(), atNanos, soFar);
         }
 
         /** Which variant ran. */
@@ -59,14 +103,69 @@ public interface ScenarioEngine {
             return variant;
         }
 
-        /** Virtual time of the failing event. */
+        /** Virtual time of the failing event, from the simulation's start, as logs have it. */
         public long virtualNanos() {
             return virtualNanos;
+        }
+
+        /** The same since the run's zero, as timelines and reports have it; empty before that. */
+        public OptionalLong atNanos() {
+            return atNanos;
         }
 
         /** Number of the failing event. */
         public long eventNumber() {
             return eventNumber;
+        }
+
+        /** The machine whose event it was; empty when it was none's. */
+        public String host() {
+            return getCause() instanceof RunStopped stopped ? stopped.host() : "";
+        }
+
+        /** Where to look: {@code 31.812407s, event 141905, on n4}. */
+        public String place() {
+            return String.format(
+                    Locale.ROOT,
+                    "%.6fs%s, event %d%s",
+                    atNanos.orElse(virtualNanos) / 1e9,
+                    atNanos.isPresent() ? "" : " of the set-up",
+                    eventNumber,
+                    host().isEmpty() ? "" : ", on " + host());
+        }
+
+        /** What was thrown at first. */
+        public Throwable origin() {
+            return origin(this);
+        }
+
+        /** Whether the simulated system has broken a promise; otherwise code has failed. */
+        public boolean isOfInvariant() {
+            return InvariantViolation.isIn(origin());
+        }
+
+        /**
+         * Of the variants before this one and, last, its own as far as it came, in which the crash
+         * is a broken check. Empty when the run keeps no files, or could not tell any more.
+         */
+        public List<VariantResult> results() {
+            return results;
+        }
+
+        /** The same as the result of a run. */
+        public Optional<RunResult> result(RunHeader header) {
+            return results.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(RunResult.of(header, results));
+        }
+
+        private static Throwable origin(Throwable thrown) {
+            boolean isWrapper = thrown instanceof RunCrashed || thrown instanceof RunStopped;
+            return isWrapper && thrown.getCause() != null ? origin(thrown.getCause()) : thrown;
+        }
+
+        private static String words(Throwable thrown) {
+            return thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
         }
     }
 }

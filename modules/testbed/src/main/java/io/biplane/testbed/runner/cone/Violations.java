@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner.cone;
 
-import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
@@ -51,12 +50,8 @@ public final class Violations {
 
     /** Of an invariant, or another exception that ended the run. */
     public Cone of(RunCrashed crash) {
-        Optional<RunStopped> stopped = Optional.ofNullable(crash.getCause())
-                .filter(RunStopped.class::isInstance)
-                .map(RunStopped.class::cast);
-        String host = stopped.map(RunStopped::host).orElse("");
-        String message =
-                String.valueOf(stopped.map(Throwable::getCause).orElse(crash).getMessage());
+        String host = crash.host();
+        String message = crash.getMessage();
         // Raft knows no ranges: its r2 is a replica, and the range is that of the actor.
         boolean isOfRaft = isOfRaft(crash);
         Set<String> ranges = isOfRaft ? new TreeSet<>() : ranges(message);

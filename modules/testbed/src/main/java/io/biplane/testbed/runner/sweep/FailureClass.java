@@ -1,7 +1,5 @@
 package io.biplane.testbed.runner.sweep;
 
-import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
@@ -79,14 +77,9 @@ public record FailureClass(Kind kind, String name, String witness)
 
     /** The class of a run that the simulator did not finish. */
     static FailureClass of(RunCrashed crash) {
-        Throwable source = crash;
-        while (source.getCause() != null
-                && (source instanceof RunCrashed || source instanceof RunStopped)) {
-            source = source.getCause();
-        }
-        return InvariantViolation.isIn(source)
-                ? ofInvariant(String.valueOf(source.getMessage()))
-                : ofException(source);
+        return crash.isOfInvariant()
+                ? ofInvariant(crash.getMessage())
+                : ofException(crash.origin());
     }
 
     /** The class of code that threw. */
@@ -136,6 +129,8 @@ public record FailureClass(Kind kind, String name, String witness)
                         Kind.STEP,
                         check.name().replaceAll("#[0-9]+", ""),
                         witness(check.signature()));
+            case INVARIANT -> ofInvariant(check.signature());
+            case EXCEPTION -> new FailureClass(Kind.EXCEPTION, check.signature(), "");
             case SOMETIMES -> new FailureClass(Kind.ABSENCE, check.name(), "");
         };
     }

@@ -13,7 +13,6 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -21,8 +20,8 @@ import java.util.regex.Pattern;
 /**
  * What one seed's run came to, without what only its own report needs.
  *
- * @param variants in file order; empty when the simulator failed
- * @param crash what the simulator said when it failed, else empty
+ * @param variants in file order; empty when the run has stopped before its end
+ * @param crash where and why it has, else empty
  * @param failures what kinds of failure there were, each once, the worst first
  */
 public record SeedRun(
@@ -37,9 +36,9 @@ public record SeedRun(
         PASSED,
         /** Nothing was broken, and something could not be decided. */
         INCONCLUSIVE,
-        /** Something was broken. */
+        /** Something was broken, be it an invariant. */
         FAILED,
-        /** The simulator itself failed. */
+        /** Code threw: the simulator's, or a workload's. */
         CRASHED;
 
         static Ending of(RunVerdict verdict) {
@@ -109,14 +108,17 @@ public record SeedRun(
     /** Of a run that the simulator did not finish. */
     public static SeedRun of(long seed, RunCrashed crash) {
         String label = crash.variant().label();
-        String text = String.format(
-                Locale.ROOT,
-                "%s%.6fs, event %d: %s",
-                label.isEmpty() ? "" : label + " ",
-                crash.virtualNanos() / 1e9,
-                crash.eventNumber(),
-                crash.getMessage());
-        return new SeedRun(seed, Ending.CRASHED, List.of(), text, List.of(FailureClass.of(crash)));
+        return new SeedRun(
+                seed,
+                crash.isOfInvariant() ? Ending.FAILED : Ending.CRASHED,
+                List.of(),
+                (label.isEmpty() ? "" : label + " ") + crash.place() + ": " + crash.getMessage(),
+                List.of(FailureClass.of(crash)));
+    }
+
+    /** Whether an invariant, or code that threw, has stopped it. */
+    public boolean isStopped() {
+        return !crash.isEmpty();
     }
 
     /**

@@ -1,0 +1,54 @@
+package io.biplane.testbed.runner.expect;
+
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.client.SetUpFailed;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.sweep.FailureClass;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What ends a run before its time, as a broken check that no file has to ask for. */
+public final class EarlyEnds {
+    private EarlyEnds() {}
+
+    /** A cluster that cannot be set up as it is written. */
+    public static CheckResult check(Scenario scenario, SetUpFailed failure) {
+        return new CheckResult(
+                "set_up",
+                CheckResult.Kind.ALWAYS,
+                Outcome.BROKEN,
+                failure.getMessage(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                failure.getMessage(),
+                position(scenario));
+    }
+
+    /** An invariant, or code that threw. */
+    public static CheckResult check(Scenario scenario, RunCrashed crash) {
+        boolean isInvariant = crash.isOfInvariant();
+        String signature = isInvariant
+                ? crash.getMessage()
+                : FailureClass.ofException(crash.origin()).name();
+        String host = crash.host().isEmpty() ? "" : "on " + crash.host() + ", ";
+        return new CheckResult(
+                isInvariant ? "invariant" : "exception",
+                isInvariant ? CheckResult.Kind.INVARIANT : CheckResult.Kind.EXCEPTION,
+                Outcome.BROKEN,
+                (isInvariant ? "" : signature + ": ") + crash.getMessage() + " (" + host + "event "
+                        + crash.eventNumber()
+                        + (crash.atNanos().isEmpty() ? " of the set-up)" : ")"),
+                crash.atNanos(),
+                Optional.empty(),
+                signature,
+                position(scenario));
+    }
+
+    private static SourcePosition position(Scenario scenario) {
+        return scenario.clusters().get(0).position();
+    }
+}
