@@ -85,6 +85,31 @@ class StoppedRunTest {
         assertThat(latest().resolve("biplane.log")).content().contains("\tat io.biplane.raft.");
     }
 
+    /** Nothing is answered from 1 s on; the run stops three seconds later. */
+    @Test
+    void what_is_still_waited_for_has_no_answer() throws Exception {
+        String file = Files.writeString(folder.resolve("still.yaml"), """
+                scenario: all stand still
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5, timeout: 20s } }
+                timeline: [{ at: 1s, pause: n1, for: 10s }]
+                horizon: 20s
+                """).toString();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        ScenarioEngine engine = (request, observer) ->
+                real.run(request, Planted.observing((proxy, method, arguments) -> {
+                    if (method.getName().equals("progress")
+                            && arguments[1].equals(4_000_000_000L)) {
+                        throw new InvariantViolation("two leaders");
+                    }
+                    return method.invoke(observer, arguments);
+                }));
+
+        assertThat(told(engine, 1, "run", file, "--seed=1"))
+                .contains("kv had no answer from 1.0s to 4.0s", "the run has stopped at 4.000 s");
+        assertThat(latest().resolve("report.html")).content().contains("an invariant is broken");
+    }
+
     @Test
     void its_folder_is_taken_by_the_commands_that_make_a_run_again() throws Exception {
         told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1", "-q");

@@ -126,6 +126,9 @@ class SwarmTest {
                 .containsPattern("::error file=.*small.yaml,line=10,.*kv.unavailable.* of 3 runs");
         assertThat(folder.resolve("a/latest/failures/small-s2/latest/report.html"))
                 .exists();
+        assertThat(folder.resolve("a/latest/summary.html"))
+                .content()
+                .contains("<a href=\"failures/small-s2/latest/report.html\">2</a>");
         assertThat(files("a"))
                 .containsKeys("summary.html", "summary.json", "junit.xml", "seeds.tsv")
                 .hasEntrySatisfying(

@@ -342,9 +342,7 @@ final class SwarmRunner {
         arguments.add(String.valueOf(run.seed()));
         arguments.addAll(changes.arguments());
         arguments.addAll(run.flags());
-        Path own = folder.path()
-                .resolve("failures")
-                .resolve(file.header().first().name() + "-s" + run.seed());
+        Path own = folder.path().resolve(file.storeOf(run));
         try {
             return run.confirmed(new FreshProcess(environment.interruption()::isRequested)
                     .confirm(run.run().orElseThrow(), arguments, own));

@@ -5,9 +5,11 @@ import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import java.util.List;
 import java.util.Locale;
 
 /** The report page as it grows, from the verdict to the small print. */
@@ -82,6 +84,16 @@ final class ReportPage {
     }
 
     private String inWords() {
+        List<CheckResult.Kind> kinds = result.variants().stream()
+                .flatMap(variant -> variant.findings().checks().stream())
+                .map(CheckResult::kind)
+                .toList();
+        if (kinds.contains(CheckResult.Kind.INVARIANT)) {
+            return "an invariant is broken";
+        }
+        if (kinds.contains(CheckResult.Kind.EXCEPTION)) {
+            return "code has thrown an exception";
+        }
         long broken = count(Outcome.BROKEN);
         long unknown = count(Outcome.UNKNOWN);
         long all = broken + unknown + count(Outcome.HELD);

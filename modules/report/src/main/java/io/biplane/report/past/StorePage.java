@@ -3,12 +3,8 @@ package io.biplane.report.past;
 import io.biplane.report.page.PageStyle;
 import io.biplane.report.svg.Svg;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * {@code index.html} of a store: past runs, newest first, with relative links, for any static web
@@ -36,10 +32,7 @@ public final class StorePage {
     public record Row(
             String scenario, String folder, String page, String time, String what, String verdict) {
         private String link() {
-            return Arrays.stream(new String[] {scenario, folder, page})
-                    .map(part ->
-                            URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"))
-                    .collect(Collectors.joining("/"));
+            return Svg.href(String.join("/", scenario, folder, page));
         }
     }
 

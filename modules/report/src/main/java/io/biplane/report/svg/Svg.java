@@ -2,6 +2,8 @@ package io.biplane.report.svg;
 
 import io.biplane.checker.history.Visible;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,13 @@ public final class Svg {
     private static final double ROW = 32;
     /** Room that labels take, by the rows of the picture that they touch. */
     private final Map<Integer, List<Box>> labelsByRow = new TreeMap<>();
+
+    /** A relative path, its parts divided by slashes, as the value of an {@code href}. */
+    public static String href(String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+    }
 
     /** Text as XML shows it; what XML has not, or a browser would obey, is spelled out. */
     public static String escape(String raw) {

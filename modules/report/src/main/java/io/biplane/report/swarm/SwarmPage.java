@@ -83,18 +83,25 @@ final class SwarmPage {
             html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
             html.append(runs.stream()
                     .limit(SEEDS_NAMED_MAX)
-                    .map(run -> run.seed() + mark(run))
+                    .map(run -> linked(run) + mark(run))
                     .collect(Collectors.joining(", ")));
             html.append(runs.size() > SEEDS_NAMED_MAX ? ", …" : "").append("</td><td>");
             command(runs.get(0));
             html.append("</td></tr>\n");
         });
         html.append(
-                "</table></div>\n<p>Each was run again in a process of its own, whose report is in ");
-        html.append(
-                "<code>failures/</code>. * it took another course there: a fault of the simulator. ");
+                "</table></div>\n<p>Each was run again in a process of its own, whose report its seed leads to. ");
+        html.append("* it took another course there: a fault of the simulator. ");
         html.append("? it was not run again.</p>\n");
         failures.forEach((failure, runs) -> shared("those that broke " + failure, runs));
+    }
+
+    private String linked(SwarmRun run) {
+        if (run.confirmation() == SwarmRun.Confirmation.MISSING) {
+            return String.valueOf(run.seed());
+        }
+        String report = swarm.file(run).storeOf(run) + "/latest/report.html";
+        return "<a href=\"" + Svg.href(report) + "\">" + run.seed() + "</a>";
     }
 
     private static String mark(SwarmRun run) {
@@ -242,7 +249,7 @@ final class SwarmPage {
     private void files() {
         html.append("<h2>Distributions of all measures</h2>\n<ul>");
         for (int i = 0; i < swarm.files().size(); i++) {
-            html.append("<li><a href=\"").append(Svg.escape(SwarmFiles.folderOf(swarm, i)));
+            html.append("<li><a href=\"").append(Svg.href(SwarmFiles.folderOf(swarm, i)));
             html.append("/summary.html\">");
             html.append(Svg.escape(swarm.files().get(i).path())).append("</a></li>");
         }

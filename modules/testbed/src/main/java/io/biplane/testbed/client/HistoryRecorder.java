@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Writes what clients do into the run's history and their load's samples. */
 final class HistoryRecorder implements OperationRecorder {
@@ -29,12 +31,33 @@ final class HistoryRecorder implements OperationRecorder {
     /** When each client first had a session. */
     private final Map<String, Long> connectedByClient = new TreeMap<>();
 
+    private final Map<String, Client> clients = new TreeMap<>();
+
     private boolean isClosed;
 
     HistoryRecorder(History history, Map<String, Load> loads, OperationListener listener) {
         this.listener = listener;
         this.history = history;
         this.loads = loads;
+    }
+
+    @Override
+    public void started(ClientConfig client, Supplier<Stream<Pending>> waiting) {
+        clients.put(client.name(), new Client(client, waiting));
+    }
+
+    private record Client(ClientConfig config, Supplier<Stream<Pending>> waiting) {}
+
+    /** No client will say any more: what has been due for so long is unanswered. */
+    void cutOff(long atNanos, long graceNanos) {
+        for (Client client : clients.values()) {
+            client.waiting()
+                    .get()
+                    .filter(pending ->
+                            !pending.isCounted() && atNanos - pending.dueAtNanos() >= graceNanos)
+                    .forEach(pending ->
+                            unanswered(client.config(), atNanos, pending, "when the run stopped"));
+        }
     }
 
     @Override

@@ -244,6 +244,14 @@ public final class Loads {
         simulation.runFor(HEARING_NANOS);
     }
 
+    /**
+     * Ends all loads of a simulation that does not go on. What has been due for the grace is
+     * unanswered; what is younger might have been answered in time, and does not count.
+     */
+    public void cutOff(long graceNanos) {
+        recorder.cutOff(simulation.nowNanos() - zeroNanos, graceNanos);
+    }
+
     /** What each load's operations came to, in the order they were added. */
     public List<Samples> samples() {
         return loads.values().stream().map(Load::samples).toList();

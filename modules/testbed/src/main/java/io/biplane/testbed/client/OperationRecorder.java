@@ -2,11 +2,21 @@ package io.biplane.testbed.client;
 
 import io.biplane.testbed.measure.Samples;
 
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /**
  * Takes down what happens to operations. Shared by all clients of a run; they all run on the
  * simulation's thread.
  */
 interface OperationRecorder {
+    /**
+     * A client is there.
+     *
+     * @param waiting what is due and not over, whenever it is asked
+     */
+    void started(ClientConfig client, Supplier<Stream<Pending>> waiting);
+
     /** A client has a session. */
     void connected(ClientConfig client, long atNanos);
 

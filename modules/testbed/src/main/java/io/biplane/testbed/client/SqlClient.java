@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One connection of a load and its stream of operations, one at a time.
@@ -131,6 +132,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         this.random = services.random(
                 "workload." + config.load().name() + ".client-" + (config.number() + 1));
         this.connection = new Connection(context, timers, services, config);
+        recorder.started(config, () -> Stream.concat(running.stream(), backlog.stream()));
         connection.open("");
         scheduleNext();
     }

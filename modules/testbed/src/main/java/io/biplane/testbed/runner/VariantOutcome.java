@@ -147,7 +147,10 @@ final class VariantOutcome {
      */
     VariantResult stopped(Seen seen, CheckResult cause) {
         markCalms();
-        List<String> notes = List.of("the run has stopped there; what it expects is not judged");
+        List<String> notes = List.of(String.format(
+                Locale.ROOT,
+                "the run has stopped at %.3f s; what it expects is not judged",
+                cause.atNanos().orElseThrow() / 1e9));
         List<StepOutcome> over = steps.stream()
                 .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED
                         && step.ending() != StepOutcome.Ending.CUT_OFF)

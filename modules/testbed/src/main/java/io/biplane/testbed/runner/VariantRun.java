@@ -263,6 +263,9 @@ final class VariantRun implements AutoCloseable {
         if (!interrupted) {
             stop.attempt(() -> loads.end(scenario.times().graceNanos()));
         }
+        if (interrupted || stop.crash().isPresent()) {
+            loads.cutOff(scenario.times().graceNanos());
+        }
         seconds.ended(ended, loads.samples());
         rows.ended(ended, loads.samples());
         VariantOutcome outcome = new VariantOutcome(

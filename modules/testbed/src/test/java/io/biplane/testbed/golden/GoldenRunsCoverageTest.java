@@ -94,7 +94,7 @@ class GoldenRunsCoverageTest {
                     String word = name.replaceAll("_(held|broken)$", "");
                     return name.endsWith("_held")
                             ? has(file, "^held    " + word)
-                            : has(file, "^BROKEN  " + word) || has(file, "^CRASHED, exit 70: ");
+                            : has(file, "^BROKEN  " + word) || has(file, "^STOPPED, exit 1, ");
                 });
     }
 
@@ -202,7 +202,7 @@ class GoldenRunsCoverageTest {
                         .anyMatch(file -> has(file, "^" + verdict + ", exit "));
             }
         }
-        assertThat(filesIn("ending/")).anyMatch(file -> has(file, "^CRASHED, exit 70: "));
+        assertThat(filesIn("ending/")).anyMatch(file -> has(file, "^STOPPED, exit 1, "));
     }
 
     @Test

@@ -36,7 +36,8 @@ final class RunPlayer {
                     : Plant.run(request, log, plants);
             log.end(ending(verdict));
         } catch (RunCrashed crash) {
-            log.end("CRASHED, exit 70: " + crash.getMessage());
+            log.end((crash.isOfInvariant() ? "STOPPED, exit 1, at " : "CRASHED, exit 70, at ")
+                    + crash.place() + ": " + crash.getMessage());
         }
         return log.toString();
     }

@@ -20,7 +20,6 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.driven.Driver;
 
@@ -61,10 +60,7 @@ public record Plant(long atNanos, String what) {
         Planter planter = new Planter(observer, plants);
         try (VariantRun run = new VariantRun(
                 request, new World.Plan(scenario, true), request.folder(), planter)) {
-            planter.simulation = run.simulation();
             return run.run(Driver.TO_HORIZON).verdict();
-        } catch (RuntimeException failure) {
-            throw new RunCrashed(scenario.variant(), 0, 0, failure);
         }
     }
 
@@ -123,6 +119,11 @@ public record Plant(long atNanos, String what) {
         Planter(RunObserver observer, List<Plant> plants) {
             this.observer = observer;
             this.left = new ArrayList<>(plants);
+        }
+
+        @Override
+        public void simulationMade(Scenario scenario, Simulation made) {
+            simulation = made;
         }
 
         @Override

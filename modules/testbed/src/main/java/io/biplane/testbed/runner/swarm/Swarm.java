@@ -51,6 +51,11 @@ public record Swarm(
             return command("replay", run);
         }
 
+        /** The store in which a broken run is made again, below the swarm's folder. */
+        public String storeOf(SwarmRun run) {
+            return "failures/" + header.first().name() + "-s" + run.seed();
+        }
+
         /** What to type to do something with a run. */
         public String command(String verb, SwarmRun run) {
             return String.join(
