@@ -120,6 +120,7 @@ class SeedsTest {
         assertThat(session.out())
                 .contains("2  CRASHED        1.500000s of the set-up, event 77: two leaders")
                 .contains("CRASHED             1 of 3", "worst   seed 2, CRASHED")
+                .containsPattern("STOPPED.*\n.* IllegalStateException in .*   seed 2\n")
                 // The gravest first: a code host shows few.
                 .containsSubsequence(
                         "small.yaml,line=1,col=1::",

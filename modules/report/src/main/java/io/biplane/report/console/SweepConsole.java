@@ -2,6 +2,7 @@ package io.biplane.report.console;
 
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.MeasureDistribution;
 import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
@@ -13,7 +14,9 @@ import io.biplane.testbed.runner.sweep.VariantStatistics.OfMeasure;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,9 +94,11 @@ public final class SweepConsole {
     /** Prints what came out. */
     public void summary(Sweep sweep, boolean isFull) {
         verdicts(sweep);
+        List<SeedRun> stopped = sweep.runs().stream().filter(SeedRun::isStopped).toList();
+        stopped(stopped);
         for (VariantStatistics variant : sweep.variants()) {
             String label = variant.label().isEmpty() ? "" : "   " + variant.label();
-            checks("CHECKS" + label, variant.checks());
+            checks("CHECKS" + label, variant.checks(), stopped.isEmpty());
             thresholds("THRESHOLDS" + label, variant.thresholds());
             if (isFull) {
                 measures("MEASURES" + label, variant.measures());
@@ -111,11 +116,25 @@ public final class SweepConsole {
         }
     }
 
+    /** Such runs have no checks, bounds or measures: they are in none of the tables below. */
+    private void stopped(List<SeedRun> runs) {
+        if (runs.isEmpty()) {
+            return;
+        }
+        block("STOPPED   and not judged any further");
+        Map<FailureClass, List<Long>> byFailure = new TreeMap<>();
+        runs.forEach(run -> byFailure
+                .computeIfAbsent(run.failures().get(0), failure -> new ArrayList<>())
+                .add(run.seed()));
+        byFailure.forEach((failure, seeds) -> line("    " + options.style().sign(Outcome.BROKEN)
+                + " " + options.style().plain(failure + "   " + seeds(seeds))));
+    }
+
     /**
      * What held with every seed and has no value is one line: which checks there are, the scenario
      * says.
      */
-    private void checks(String title, List<OfExpectation> checks) {
+    private void checks(String title, List<OfExpectation> checks, boolean areAllJudged) {
         if (checks.isEmpty()) {
             return;
         }
@@ -127,7 +146,8 @@ public final class SweepConsole {
         int held = checks.size() - notHeld.size();
         if (held > 0) {
             line("    " + options.style().sign(Outcome.HELD) + " " + held
-                    + (held == 1 ? " check" : " checks") + " held with every seed");
+                    + (held == 1 ? " check" : " checks") + " held with every "
+                    + (areAllJudged ? "seed" : "other seed"));
         }
     }
 
