@@ -3,7 +3,12 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.random.SimRandom;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.workload.ClientOperation;
+import io.biplane.testbed.workload.Workload;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,11 +20,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A run that an invariant or an exception stops says what happened until then, as any other. */
-class StoppedRunTest {
+public class StoppedRunTest {
     private static final String DARK = """
             scenario: a node loses power
             clusters: { e: { nodes: 3, version: "24.1", storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
@@ -82,6 +91,7 @@ class StoppedRunTest {
         assertThat(latest().resolve("junit.xml")).content().contains("failures=\"1\"");
         assertThat(latest().resolve("results.json")).content().contains("\"invariant\"");
         assertThat(latest().resolve("report.html")).content().contains("DurableStaysDurable");
+        assertThat(latest().resolve("events.jsonl")).content().doesNotContain("fault.host.kill");
         assertThat(latest().resolve("biplane.log")).content().contains("\tat io.biplane.raft.");
     }
 
@@ -95,15 +105,7 @@ class StoppedRunTest {
                 timeline: [{ at: 1s, pause: n1, for: 10s }]
                 horizon: 20s
                 """).toString();
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        ScenarioEngine engine = (request, observer) ->
-                real.run(request, Planted.observing((proxy, method, arguments) -> {
-                    if (method.getName().equals("progress")
-                            && arguments[1].equals(4_000_000_000L)) {
-                        throw new InvariantViolation("two leaders");
-                    }
-                    return method.invoke(observer, arguments);
-                }));
+        ScenarioEngine engine = breakingAfter(4_000_000_000L, scenario -> true);
 
         assertThat(told(engine, 1, "run", file, "--seed=1"))
                 .contains("kv had no answer from 1.0s to 4.0s", "the run has stopped at 4.000 s");
@@ -119,6 +121,10 @@ class StoppedRunTest {
         assertThat(told(1, "report", run)).contains("the trace equals the recorded one");
         assertThat(told(0, "explain", run)).containsSubsequence("At 1.", "DurableStaysDurable");
         assertThat(told(0, "explain", run, "--op=1")).contains("a write of kv-");
+        assertThat(told(1, "replay", run, "--until=4s"))
+                .containsPattern("invariant: DurableStaysDurable: .*\nstopped at 1\\.");
+        assertThat(told(0, "replay", run, "--until=1s")).doesNotContain("invariant");
+        assertThat(latest().resolve("junit.xml")).content().contains(">scenario.yaml:");
         assertThat(told(2, "explain", run, "--at=4s"))
                 .contains("4s lies outside the run, which goes from 0s to 1.");
     }
@@ -134,25 +140,136 @@ class StoppedRunTest {
                 .containsPattern("2  FAILED +1\\.\\d+s, event \\d+, on n3: DurableStaysDurable");
     }
 
+    /** Breaks an invariant so long after the zero, in the runs that are meant. */
+    private static ScenarioEngine breakingAfter(long nanos, Predicate<Scenario> isMeant) {
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        return (request, observer) -> {
+            Map<String, Simulation> simulations = new ConcurrentHashMap<>();
+            return real.run(request, Planted.observing((proxy, method, arguments) -> {
+                if (arguments[0] instanceof Scenario scenario && isMeant.test(scenario)) {
+                    String label = scenario.variant().label();
+                    if (method.getName().equals("simulationMade")) {
+                        simulations.put(label, (Simulation) arguments[1]);
+                    } else if (method.getName().equals("progress") && arguments[1].equals(0L)) {
+                        simulations.get(label).after(nanos, () -> {
+                            throw new InvariantViolation("two leaders");
+                        });
+                    }
+                }
+                return method.invoke(observer, arguments);
+            }));
+        };
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void variants_before_it_keep_their_results_and_those_behind_it_have_none(int jobs)
-            throws Exception {
+    void the_other_variants_run_to_their_end(int jobs) throws Exception {
         String file = file("dark", "horizon: 2s\ncompare: { load.kv.keys: [4, 5, 6] }\n");
-        ScenarioEngine engine = Planted.in((scenario, simulation) -> {
-            if (scenario.variant().label().endsWith("5")) {
-                simulation.at(1_000_000_000L, () -> {
-                    throw new InvariantViolation("two leaders");
-                });
-            }
-        });
+        ScenarioEngine engine = breakingAfter(
+                300_700_000L, scenario -> scenario.variant().label().endsWith("5"));
 
         told(engine, 1, "run", file, "--seed=1", "--jobs=" + jobs, "-q");
 
         assertThat(latest().resolve("junit.xml"))
                 .content()
-                .containsSubsequence("keys=4", "raft_safety", "keys=5", "two leaders")
-                .doesNotContain("keys=6");
+                .containsSubsequence(
+                        "keys=4", "raft_safety", "keys=5", "two leaders", "keys=6", "raft_safety");
+        assertThat(told(engine, 0, "explain", latest().toString(), "--at=1s"))
+                .containsSubsequence("keys=5", "the run is over, since 0.301 s", "keys=6");
+    }
+
+    @Test
+    void the_time_that_is_printed_can_be_asked_about_though_it_is_rounded_up() throws Exception {
+        ScenarioEngine engine = breakingAfter(300_700_000L, scenario -> true);
+
+        assertThat(told(engine, 1, "run", file("dark", "horizon: 2s\n"), "--seed=1"))
+                .contains("first at 0.301s");
+        assertThat(told(engine, 0, "explain", latest().toString(), "--at=0.301s"))
+                .contains("every node is live");
+    }
+
+    @Test
+    void among_seeds_it_is_worse_than_a_broken_bound_and_what_it_reached_counts() throws Exception {
+        String file = Files.writeString(
+                        folder.resolve("tight.yaml"),
+                        DARK.replace("< 5s", "< 1us") + "horizon: 2s\n")
+                .toString();
+        ScenarioEngine engine = breakingAfter(900_000_000L, scenario -> scenario.seed() == 2);
+
+        assertThat(told(engine, 1, "run", file, "--seeds=1..3", "--jobs=1"))
+                .contains("worst   seed 2, FAILED", "held with every other seed");
+        // The process that is to confirm it has nothing planted.
+        told(
+                breakingAfter(900_000_000L, scenario -> true),
+                5,
+                "swarm",
+                file,
+                "--seeds=1",
+                "--jobs=1",
+                "--no-explore");
+        assertThat(latest().resolve("results.jsonl"))
+                .content()
+                .containsPattern("\"acknowledged\":[1-9]");
+    }
+
+    /**
+     * Whatever the horizon, it stops at 1.55 s: before that it would while the cluster recovers.
+     */
+    @Test
+    void a_shrunk_run_stops_within_its_horizon() throws Exception {
+        ScenarioEngine engine = breakingAfter(1_550_000_000L, scenario -> true);
+        Path shrunk = folder.resolve("shrunk.yaml");
+
+        // The process that is to confirm it has nothing planted.
+        told(engine, 5, "shrink", file("dark", "horizon: 1200ms\n"), "--seed=1", "--out=" + shrunk);
+
+        assertThat(shrunk).content().contains("horizon: 1.6s");
+    }
+
+    @Test
+    void of_a_run_that_stops_in_its_set_up_nothing_is_said_to_be_well() throws Exception {
+        ScenarioEngine engine = throwingAt(1);
+        told(engine, 1, "run", file("dark", "horizon: 1200ms\n"), "--seed=1");
+        String run = latest().toString();
+
+        assertThat(told(engine, 0, "explain", run, "--at=0s"))
+                .contains("not got beyond its set-up");
+        assertThat(told(engine, 2, "explain", run, "--op=1")).contains("history.jsonl is empty");
+        assertThat(told(
+                        engine,
+                        0,
+                        "blame",
+                        run,
+                        "--futures=2",
+                        "--moments=1",
+                        "--jobs=1",
+                        "--out=" + folder.resolve("blame.svg")))
+                .contains("biplane shrink");
+    }
+
+    @Test
+    void a_run_that_was_interrupted_is_made_again_as_far_as_it_came() throws Exception {
+        String file = file("dark", "horizon: 5s\ncompare: { load.kv.keys: [4, 5, 6] }\n");
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session session =
+                new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+        session.with((request, observer) ->
+                real.run(request, Planted.observing((proxy, method, arguments) -> {
+                    if (method.getName().equals("progress")
+                            && arguments[1].equals(800_000_000L)
+                            && ((Scenario) arguments[0]).variant().label().endsWith("5")) {
+                        session.interruption().signal();
+                    }
+                    return method.invoke(observer, arguments);
+                })));
+        assertThat(session.run("run", file, "--seed=1", "--jobs=1")).isEqualTo(130);
+        String run = latest().toRealPath().toString();
+
+        assertThat(told(real, 0, "explain", run)).contains("keys=5").doesNotContain("keys=6");
+        assertThat(told(real, 0, "explain", run, "--at=2s")).contains("over, since 0.800 s");
+        assertThat(told(real, 130, "report", run)).contains("the trace equals the recorded one");
+        assertThat(told(real, 0, "replay", run, "-q")).contains("recorded run was interrupted");
+        assertThat(told(real, 0, "diff", run, run)).contains("all events are the same");
     }
 
     /** From the set-up to the recovery behind the horizon. */
@@ -172,6 +289,38 @@ class StoppedRunTest {
         assertThat(seconds).isSorted().contains(-1.0).anyMatch(at -> at >= 0 && at <= 1.2);
     }
 
+    /** Has nothing to do. */
+    public static final class Idle implements Workload {
+        @Override
+        public List<String> schema() {
+            return List.of();
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            throw new NoSuchElementException("of " + number);
+        }
+    }
+
+    @Test
+    void a_workload_that_throws_is_neither_an_invariant_nor_the_simulator() throws Exception {
+        String file = Files.writeString(
+                        folder.resolve("idle.yaml"), """
+                scenario: idle
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { own: { workload: %s, rate: 5/s } }
+                horizon: 2s
+                """.formatted(Idle.class.getName()))
+                .toString();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+
+        assertThat(told(real, 1, "run", file, "--seed=1"))
+                .containsPattern("exception +Idle: next threw NoSuchElementException at ")
+                .doesNotContain("invariant", "simulator");
+        assertThat(told(real, 1, "run", file, "--seeds=1..2", "--jobs=1"))
+                .contains("NoSuchElementException in Idle   seeds 1, 2");
+    }
+
     @Test
     void code_that_throws_has_a_report_too_and_the_code_of_an_internal_error() throws Exception {
         String file = file("dark", "horizon: 2s\n");
@@ -179,9 +328,10 @@ class StoppedRunTest {
                 simulation.at(2_500_000_000L, () -> List.of().get(0)));
 
         assertThat(told(engine, 70, "run", file, "--seed=1"))
-                .containsPattern("exception +\\w+Exception in StoppedRunTest")
+                .containsPattern("crash +\\w+Exception in StoppedRunTest")
                 .containsPattern("the simulator failed: .*\n(.*\n)*  time     0\\.\\d+s, event");
         assertThat(latest().resolve("history.jsonl")).isNotEmptyFile();
+        told(engine, 70, "report", latest().toString());
         assertThat(told(engine, 70, "swarm", file, "--seeds=1", "--jobs=1")).contains("BROKEN");
     }
 }

@@ -120,7 +120,9 @@ final class Trial {
                 results.add(new BiplaneEngine()
                         .drive(request(header, folder), scenario, leader, RunObserver.NONE));
             } catch (RunCrashed crash) {
-                return Run.of(TrialResult.crashed(seed, header, crash.after(results)), leader);
+                results.addAll(crash.results());
+                RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
+                return Run.of(TrialResult.crashed(seed, header, told), leader);
             }
             if (leader.thrown.isPresent()) {
                 RunResult result = RunResult.of(header, results);

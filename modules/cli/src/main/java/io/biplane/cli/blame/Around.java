@@ -66,8 +66,10 @@ record Around(List<String> events, List<String> troubles, List<FaultWindow> faul
                     .inspecting(
                             new Inspection(Long.MAX_VALUE, failedNanos, (at, number, event) -> {}))
                     .following(new Following(true, OptionalInt.empty(), OptionalLong.of(until)));
-            VariantResult result =
-                    judge.engine().run(request, listener).variants().get(0);
+            VariantResult result = judge.engine()
+                    .runAsFarAsItGoes(request, listener)
+                    .variants()
+                    .get(0);
             return new Around(
                     shortened(listener.lines()),
                     shortened(new Narrator(result).troubles(until)),

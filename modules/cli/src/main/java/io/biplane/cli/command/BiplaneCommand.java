@@ -14,7 +14,6 @@ import io.biplane.cli.swarm.WorkerCommand;
 import io.biplane.cli.workload.WorkloadCommand;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.scenario.language.schema.Suggestion;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -242,15 +241,13 @@ public final class BiplaneCommand implements Runnable {
             environment.err().flush();
             return ExitCode.DIVERGED.number();
         }
-        if (!(failure instanceof RunCrashed)) {
-            StringWriter trace = new StringWriter();
-            failure.printStackTrace(new PrintWriter(trace));
-            environment
-                    .err()
-                    .print(Visible.lines("biplane: internal error: " + failure + "\n"
-                            + trace.toString().replace("\t", "    ")));
-            environment.err().print("build   " + versionText() + "\n");
-        }
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        environment
+                .err()
+                .print(Visible.lines("biplane: internal error: " + failure + "\n"
+                        + trace.toString().replace("\t", "    ")));
+        environment.err().print("build   " + versionText() + "\n");
         environment.err().flush();
         return ExitCode.INTERNAL.number();
     }

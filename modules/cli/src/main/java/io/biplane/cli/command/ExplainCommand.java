@@ -205,12 +205,12 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private void checkWithin(long nanos, long endNanos) {
-        if (nanos > endNanos) {
+        if (Narrator.isBehind(nanos, endNanos)) {
             throw CommandFailure.usage(String.format(
                     Locale.ROOT,
                     "--at: %s lies outside the run, which goes from 0s to %.3fs",
                     at.orElseThrow(),
-                    endNanos / 1_000_000 / 1e3));
+                    endNanos / 1e9));
         }
     }
 

@@ -13,11 +13,13 @@ import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A past run, run again to learn what its folder does not hold. A run is a function of its
@@ -82,6 +84,29 @@ final class RepeatedRun {
 
     private RunResult repeat(RunHeader header, Following following, Optional<String> messagesOf)
             throws IOException {
+        if (!past.line().isInterrupted()) {
+            return repeat(header, following, messagesOf, UnaryOperator.identity());
+        }
+        // Each variant came as far as it did.
+        List<VariantResult> variants = new ArrayList<>();
+        for (int i = 0; i < past.line().untilNanos().size(); i++) {
+            int variant = i;
+            variants.addAll(repeat(
+                            header.only(header.scenarios().get(i)),
+                            following,
+                            messagesOf,
+                            request -> past.line().asFarAsRecorded(request, variant))
+                    .variants());
+        }
+        return RunResult.of(header, variants);
+    }
+
+    private RunResult repeat(
+            RunHeader header,
+            Following following,
+            Optional<String> messagesOf,
+            UnaryOperator<RunRequest> cut)
+            throws IOException {
         try (Aside aside = Aside.create();
                 Interruption.Polling polling = environment.interruption().poll();
                 VariantThreads threads = VariantThreads.of(Math.min(
@@ -94,9 +119,10 @@ final class RepeatedRun {
                     .on(threads.executor())
                     .following(following)
                     .keepingMessagesOf(messagesOf);
-            return environment.engine().get().run(request, RunObserver.NONE);
-        } catch (RunCrashed crash) {
-            return crash.result(header).orElseThrow(() -> crash);
+            return environment
+                    .engine()
+                    .get()
+                    .runAsFarAsItGoes(cut.apply(request), RunObserver.NONE);
         }
     }
 }

@@ -148,7 +148,7 @@ final class ReplayCommand implements Callable<Integer> {
             return inspect(file, scenarioFlags.again());
         }
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
-        return ExitCode.of(runner.run(file, scenarioFlags.again()).verdict());
+        return ExitCode.of(runner.run(file, scenarioFlags.again()));
     }
 
     private ExitCode inspect(ScenarioFile file, List<String> again) throws InvalidScenario {
@@ -169,10 +169,16 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ExitCode compare(ReplayLine recorded, RunResult result, Supplier<String> where) {
+        if (recorded.isInterrupted()) {
+            environment
+                    .err()
+                    .print("biplane: the recorded run was interrupted, and has no whole trace\n");
+            return ExitCode.of(result);
+        }
         List<String> digests = result.digests();
         if (digests.equals(recorded.digests())) {
             environment.err().print("biplane: the trace equals the recorded one\n");
-            return ExitCode.of(result.verdict());
+            return ExitCode.of(result);
         }
         if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED;

@@ -77,7 +77,7 @@ final class ReportCommand implements Callable<Integer> {
                     + String.join(
                             ", ", writers.stream().map(ReportWriter::format).toList())
                     + " into " + folder);
-            return ExitCode.of(result.verdict()).number();
+            return ExitCode.of(result).number();
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         }

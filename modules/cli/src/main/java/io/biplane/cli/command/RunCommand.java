@@ -109,7 +109,7 @@ final class RunCommand implements Callable<Integer> {
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
         List<ExitCode> codes = new ArrayList<>();
         for (ScenarioFile scenario : scenarios) {
-            codes.add(ExitCode.of(runner.run(scenario, scenarioFlags.again()).verdict()));
+            codes.add(ExitCode.of(runner.run(scenario, scenarioFlags.again())));
             if (environment.interruption().isRequested()) {
                 return ExitCode.INTERRUPTED.number();
             }

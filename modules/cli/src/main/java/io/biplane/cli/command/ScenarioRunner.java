@@ -1,11 +1,13 @@
 package io.biplane.cli.command;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CodeHost;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
+import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
 import io.biplane.cli.store.Checkpoints;
@@ -62,9 +64,9 @@ final class ScenarioRunner {
      * Runs a scenario.
      *
      * @param again flags for the replay command, seed apart
-     * @return as far as it came, if it broke an invariant
-     * @throws RunCrashed when code threw; after everything about it was printed, but for a
-     *     divergence, which is left to the caller
+     * @return as far as it came, if it has stopped
+     * @throws CommandFailure when it has stopped and left no result
+     * @throws RunCrashed of a divergence
      */
     RunResult run(ScenarioFile file, List<String> again) {
         try (Interruption.Polling polling = environment.interruption().poll()) {
@@ -115,15 +117,18 @@ final class ScenarioRunner {
                     new NotingObserver(observer, environment.timings(), checkpoints));
         } catch (RunCrashed crash) {
             log(crash, folder);
-            Optional<RunResult> soFar = crash.result(header);
-            if (soFar.isPresent()) {
-                end(soFar.get(), folder, console, startedAt);
+            if (ReplayDiverged.in(crash).isPresent()) {
+                throw crash; // No fault of the simulator's; who gives the exit code says it.
             }
-            if (soFar.isPresent() && crash.isOfInvariant()) {
-                return soFar.get();
+            String words = words(crash, header, folder);
+            result = crash.result(header)
+                    .orElseThrow(() -> new CommandFailure(ExitCode.INTERNAL, words));
+            end(result, folder, console, startedAt);
+            if (crash.kind() == CheckResult.Kind.CRASH) {
+                environment.out().flush();
+                environment.err().print("biplane: " + Visible.lines(words) + "\n");
             }
-            reportCrash(crash, header, folder);
-            throw crash;
+            return result;
         }
         end(result, folder, console, startedAt);
         return result;
@@ -169,14 +174,11 @@ final class ScenarioRunner {
         folder.log(environment.now().get(), RunFolder.STOPPED + crash.place() + "\n" + trace);
     }
 
-    private void reportCrash(RunCrashed crash, RunHeader header, RunFolder folder) {
-        environment.out().flush();
-        if (ReplayDiverged.in(crash).isPresent()) {
-            return; // No fault of the simulator's; whoever turns it into an exit code says it.
-        }
+    private static String words(RunCrashed crash, RunHeader header, RunFolder folder) {
         String variant = crash.variant().label().isEmpty() ? "" : "  variant " + crash.variant();
-        List<String> lines = List.of(
-                style.bad("biplane: the simulator failed: " + crash.getMessage()),
+        return String.join(
+                "\n",
+                "the simulator failed: " + crash.getMessage(),
                 "  scenario " + header.file() + variant,
                 "  seed     " + header.first().seed(),
                 "  time     " + crash.place(),
@@ -184,23 +186,10 @@ final class ScenarioRunner {
                 "  log      " + folder.path().resolve("biplane.log"),
                 "  replay   " + header.replayCommand(),
                 "  explain  biplane explain " + folder.path());
-        lines.forEach(line -> environment.err().print(line + "\n"));
-    }
-
-    private static boolean isOfBrokenInvariant(RunResult result) {
-        return result.variants().stream()
-                .flatMap(variant -> variant.findings().checks().stream())
-                .anyMatch(check -> check.kind() == CheckResult.Kind.INVARIANT);
     }
 
     private void writeReports(RunResult result, RunFolder folder) throws IOException {
-        new ReplayLine(
-                        result.header().replayCommand(),
-                        result.header().file(),
-                        result.header().first().seed(),
-                        result.header().buildId(),
-                        result.digests())
-                .write(folder);
+        ReplayLine.of(result).write(folder);
         checkpoints.write(folder);
         WritingThreads.write(ReportWriter.installed(), result, folder.path());
     }
@@ -217,7 +206,7 @@ final class ScenarioRunner {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
             summary.end(result, report(folder), wallNanos);
-            if (isOfBrokenInvariant(result)) {
+            if (result.stops().contains(CheckResult.Kind.INVARIANT)) {
                 console.line("  explain biplane explain " + folder.path());
             }
         }

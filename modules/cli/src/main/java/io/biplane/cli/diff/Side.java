@@ -57,7 +57,7 @@ record Side(String name, ScenarioFile file, Optional<ReplayLine> recorded) {
 
     /** Ends when a past run that was made again has another digest than then. */
     void check(int variant, String digest) {
-        recorded.map(ReplayLine::digests)
+        recorded.map(ReplayLine::wholeDigests)
                 .filter(digests ->
                         digests.size() > variant && !digests.get(variant).equals(digest))
                 .ifPresent(digests -> {

@@ -31,7 +31,12 @@ record Answer(List<String> troubles, List<Outage> outages, List<Explained> opera
     static Answer of(VariantResult variant, Optional<Integer> operation, OptionalLong instant) {
         Explanations all = variant.details().explanations();
         if (instant.isPresent()) {
-            long at = instant.getAsLong();
+            long endedAt = variant.trace().endedAtNanos();
+            if (Narrator.isBehind(instant.getAsLong(), endedAt)) {
+                String over = "the run is over, since " + seconds(endedAt);
+                return new Answer(List.of(over), List.of(), List.of());
+            }
+            long at = Math.min(instant.getAsLong(), endedAt);
             return new Answer(
                     troubles(variant, at),
                     all.outages().stream()
@@ -45,6 +50,9 @@ record Answer(List<String> troubles, List<Outage> outages, List<Explained> opera
     }
 
     private static List<String> troubles(VariantResult variant, long at) {
+        if (variant.course().equals(VariantResult.Course.NONE)) {
+            return List.of("the run has not got beyond its set-up");
+        }
         List<String> found = new ArrayList<>();
         for (FaultWindow step : variant.course().faults()) {
             if (step.fromNanos() <= at && step.endNanos(variant.trace().endedAtNanos()) >= at) {

@@ -50,6 +50,6 @@ public final class HistoryLine {
                         ? flag + ": line " + line + " of " + NAME
                                 + " is a read of the final state, after the run"
                         : flag + ": there is no operation " + line + "; " + NAME
-                                + " has lines 1 to " + most);
+                                + (most == 0 ? " is empty" : " has lines 1 to " + most));
     }
 }

@@ -20,11 +20,18 @@ public final class Narrator {
     /** Of a long way, steps below this share of it are added up. */
     private static final double SHORT_SHARE = 0.01;
 
+    private static final long HALF_MILLISECOND_NANOS = 500_000L;
+
     private final VariantResult variant;
     private final List<String> lines = new ArrayList<>();
 
     public Narrator(VariantResult variant) {
         this.variant = variant;
+    }
+
+    /** Whether an instant lies behind a run's end, which is printed rounded to milliseconds. */
+    public static boolean isBehind(long atNanos, long endNanos) {
+        return atNanos > endNanos + HALF_MILLISECOND_NANOS;
     }
 
     /** What there is to say of an operation, of an instant, or of the whole run. */

@@ -46,15 +46,18 @@ public final class PicturedRun {
     private final CliEnvironment environment;
     private final Path folder;
     private final RunHeader header;
-    /** Digests of the variants; none of a run that has left no results. */
-    private final List<String> recorded;
+    /** Empty of a run that has left no results. */
+    private final Optional<ReplayLine> recorded;
 
     private PicturedRun(
-            CliEnvironment environment, Path folder, RunHeader header, List<String> recorded) {
+            CliEnvironment environment,
+            Path folder,
+            RunHeader header,
+            Optional<ReplayLine> recorded) {
         this.environment = environment;
         this.folder = folder;
         this.header = header;
-        this.recorded = List.copyOf(recorded);
+        this.recorded = recorded;
     }
 
     /** The run of a folder; one that the simulator did not finish has left its scenario only. */
@@ -68,7 +71,7 @@ public final class PicturedRun {
                     environment,
                     folder,
                     new RunHeader(file.scenarios(file.seed()), file.file(), build, List.of()),
-                    List.of());
+                    Optional.empty());
         }
         RunDirectory past = RunDirectory.read(folder);
         ReplayLine line = past.line();
@@ -80,12 +83,13 @@ public final class PicturedRun {
                         line.file(),
                         line.buildId(),
                         line.overrides()),
-                line.digests());
+                Optional.of(line));
     }
 
-    /** Variants it has. */
+    /** Variants that it has begun. */
     public int count() {
-        return header.scenarios().size();
+        return recorded.map(line -> line.digests().size())
+                .orElse(header.scenarios().size());
     }
 
     /**
@@ -103,7 +107,7 @@ public final class PicturedRun {
         say("running " + header.file() + " with seed " + scenario.seed()
                 + " again, to learn what led to what");
         try {
-            RunResult run = first(scenario, log);
+            RunResult run = first(variant, log);
             check(variant, run);
             result = Optional.of(run.variants().get(0));
             cone = follow.isPresent()
@@ -117,7 +121,7 @@ public final class PicturedRun {
                     follow.isPresent()
                             ? followed(log, follow.get())
                             : new Violations(log).of(crash));
-            Optional<RunResult> soFar = crash.result(headerOf(scenario));
+            Optional<RunResult> soFar = crash.result(header.only(scenario));
             soFar.ifPresent(run -> check(variant, run));
             result = soFar.map(run -> run.variants().get(0));
             crashedAt = crash.atNanos();
@@ -134,7 +138,7 @@ public final class PicturedRun {
         say("and once more, for the messages that the picture shows");
         SpaceTime picture = second(scenario, cone.get().reader());
         String name = Stream.of("explained", scenario.variant().fileName())
-                        .filter(part -> count() > 1 || part.equals("explained"))
+                        .filter(part -> header.scenarios().size() > 1 || part.equals("explained"))
                         .collect(Collectors.joining("-"))
                 + follow.map(each -> "-" + each.toString().replaceAll("[^A-Za-z0-9.-]+", "-"))
                         .orElse("");
@@ -183,28 +187,26 @@ public final class PicturedRun {
         }
     }
 
-    private RunHeader headerOf(Scenario scenario) {
-        return new RunHeader(
-                List.of(scenario), header.file(), header.buildId(), header.overrides());
-    }
-
-    private RunResult first(Scenario scenario, CauseLog log) throws IOException {
+    private RunResult first(int variant, CauseLog log) throws IOException {
+        Scenario scenario = header.scenarios().get(variant);
         try (Aside aside = Aside.create();
                 Interruption.Polling polling = environment.interruption().poll()) {
             RunRequest request = new RunRequest(
-                            headerOf(scenario),
+                            header.only(scenario),
                             aside.path(),
                             1_000_000_000L,
                             environment.interruption()::isRequested)
                     .following(Following.SLOWEST.tellingCauses(log));
-            return environment.engine().get().run(request, log);
+            RunRequest cut =
+                    recorded.map(line -> line.asFarAsRecorded(request, variant)).orElse(request);
+            return environment.engine().get().run(cut, log);
         }
     }
 
     private SpaceTime second(Scenario scenario, ConeReader reader) {
         try (Interruption.Polling polling = environment.interruption().poll()) {
             RunRequest request = RunRequest.measuring(
-                            headerOf(scenario),
+                            header.only(scenario),
                             () -> reader.isOver() || environment.interruption().isRequested())
                     .following(Following.SLOWEST.tellingCauses(reader));
             environment.engine().get().run(request, reader);
@@ -224,11 +226,12 @@ public final class PicturedRun {
     private void check(int variant, RunResult run) {
         interrupted();
         String digest = run.digests().get(0);
-        if (variant < recorded.size() && !recorded.get(variant).equals(digest)) {
+        String wanted = recorded.map(line -> line.digests().get(variant)).orElse(digest);
+        if (!wanted.equals(digest)) {
             throw new CommandFailure(
                     ExitCode.DIVERGED,
                     "the repeated run took another course: trace [" + digest + "], recorded "
-                            + recorded.get(variant) + "; nothing was written");
+                            + wanted + "; nothing was written");
         }
     }
 }

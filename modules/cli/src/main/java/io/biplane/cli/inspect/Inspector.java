@@ -11,17 +11,21 @@ import io.biplane.cli.store.Aside;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.testbed.result.Inspection;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /**
  * Runs something again up to an instant, to be looked at: rows or events are printed, nothing is
- * stored or judged.
+ * stored or judged. What stops the run before that instant is told.
  */
 public final class Inspector {
     private final CliEnvironment environment;
@@ -42,11 +46,14 @@ public final class Inspector {
 
     /** Runs it and prints what was asked for. */
     public ExitCode run(RunHeader header) {
-        Stepping.through(environment, style, stepping -> run(header, stepping));
-        return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
+        List<ExitCode> codes = new ArrayList<>();
+        Stepping.through(environment, style, stepping -> run(header, stepping, codes::add));
+        return environment.interruption().isRequested()
+                ? ExitCode.INTERRUPTED
+                : ExitCode.worst(codes);
     }
 
-    private void run(RunHeader header, Stepping stepping) {
+    private void run(RunHeader header, Stepping stepping, Consumer<ExitCode> stopped) {
         LiveConsole.Options shown = runFlags.console(environment, style);
         LiveConsole console = new LiveConsole(
                 stepping.environment().out(), flags.isStepping() ? shown.withoutProgress() : shown);
@@ -62,8 +69,16 @@ public final class Inspector {
                             runFlags.displayEveryNanos(),
                             () -> environment.interruption().isRequested() || stepping.isOver())
                     .inspecting(inspection);
-            RunResult result = environment.engine().get().run(request, console);
-            result.variants().forEach(variant -> console.line(style.plain(end(variant))));
+            RunResult result = environment.engine().get().runAsFarAsItGoes(request, console);
+            for (VariantResult variant : result.variants()) {
+                for (CheckResult check : variant.findings().checks()) {
+                    if (check.kind().endsRun()) {
+                        console.line(style.plain(check.name() + ": " + check.detail()));
+                        stopped.accept(ExitCode.of(RunResult.of(header, List.of(variant))));
+                    }
+                }
+                console.line(style.plain(end(variant)));
+            }
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot write", unwritable);
         }

@@ -1,5 +1,7 @@
 package io.biplane.cli.process;
 
+import io.biplane.testbed.runner.api.CheckResult;
+import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
 
 import java.util.Comparator;
@@ -43,6 +45,12 @@ public enum ExitCode {
     /** What the process ends with. */
     public int number() {
         return number;
+    }
+
+    /** The code of a run: that of its verdict, unless the simulator has failed in it. */
+    public static ExitCode of(RunResult result) {
+        boolean hasCrashed = result.stops().contains(CheckResult.Kind.CRASH);
+        return worst(List.of(of(result.verdict()), hasCrashed ? INTERNAL : OK));
     }
 
     /** The code of a verdict. */

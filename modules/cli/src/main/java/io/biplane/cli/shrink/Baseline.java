@@ -200,7 +200,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                                 .flatMapToLong(found -> found.atNanos().stream())
                                 .filter(at -> at > 0)));
         long end = judged.run().isStopped()
-                ? judged.endedAtNanos() + ROUND_NANOS
+                ? judged.endedAtNanos() + 1
                 : ends.min().orElse(scenario.horizonNanos());
         return Math.min(
                 scenario.horizonNanos(), (end + ROUND_NANOS - 1) / ROUND_NANOS * ROUND_NANOS);

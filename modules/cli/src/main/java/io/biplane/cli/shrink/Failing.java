@@ -29,7 +29,8 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
      */
     public record Recorded(ReplayLine line, String verb) {
         private void check(int variant, String digest, String buildId) {
-            if (line.digests().size() <= variant || line.digests().get(variant).equals(digest)) {
+            List<String> digests = line.wholeDigests();
+            if (digests.size() <= variant || digests.get(variant).equals(digest)) {
                 return;
             }
             String builds = line.buildId().equals(buildId)

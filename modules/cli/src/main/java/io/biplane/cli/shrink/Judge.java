@@ -8,6 +8,7 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
     /**
      * What a text came to.
      *
-     * @param endedAtNanos how far its virtual time went: the horizon, or about where it crashed
+     * @param endedAtNanos how far its virtual time went: the horizon, or where it has stopped,
+     *     which may be behind that
      * @param fired the steps that were carried out, with the nodes that they came down to
      */
     public record Judged(SeedRun run, long endedAtNanos, List<FaultWindow> fired) {
@@ -72,6 +74,13 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
             @Override
             public void progress(Scenario running, long atNanos) {
                 reached[0] = atNanos;
+            }
+
+            @Override
+            public void variantEnded(VariantResult result) {
+                result.findings().checks().stream()
+                        .filter(check -> check.kind().endsRun())
+                        .forEach(check -> reached[0] = check.atNanos().orElse(0));
             }
         };
         return SeedRun.measure(engine, header(scenario), interrupted, clock)

@@ -69,7 +69,7 @@ final class Shrinker {
                 points();
                 details();
                 if (!baseline.isOfMany()) {
-                    shorterRun();
+                    shorterRun(baseline.failure());
                     openLoads(baseline.failure());
                     operations();
                     shorterSteps();
@@ -81,6 +81,9 @@ final class Shrinker {
         // Operations that share a client wait for each other, which would break any bound.
         if (!baseline.isOfMany()) {
             fewer(() -> Counts.ofLoads(best, scenario()));
+        }
+        if (baseline.failure().kind().endsRun()) {
+            horizonBehindTheStop();
         }
         return best;
     }
@@ -202,11 +205,33 @@ final class Shrinker {
         });
     }
 
-    private void shorterRun() {
-        long crashedAt = trials.endedAtNanos() + DeltaDebugging.LEAST_NANOS;
-        if (crashedAt < scenario().horizonNanos()) {
-            firstOf(List.of(Cuts.until(
-                    best, crashedAt / DeltaDebugging.LEAST_NANOS * DeltaDebugging.LEAST_NANOS)));
+    /** The horizon that a run needs which has stopped at the last trial's instant. */
+    private long behindTheStop() {
+        return (trials.endedAtNanos() / DeltaDebugging.LEAST_NANOS + 1)
+                * DeltaDebugging.LEAST_NANOS;
+    }
+
+    /**
+     * A run that stops behind its horizon, while the cluster recovers, is no shorter for that, and
+     * cannot be looked at there. If it does the same with a longer horizon, it gets that.
+     */
+    private void horizonBehindTheStop() {
+        if (trials.endedAtNanos() >= scenario().horizonNanos()) {
+            long horizon = behindTheStop();
+            Tree longer = Cuts.until(best, horizon);
+            if (trials.firstFailing(List.of(text(longer))).isPresent()
+                    && trials.endedAtNanos() < horizon) {
+                best = longer;
+                smaller.accept(best);
+            }
+        }
+    }
+
+    private void shorterRun(FailureClass failure) {
+        if (failure.kind().endsRun() && trials.endedAtNanos() < scenario().horizonNanos()) {
+            if (behindTheStop() < scenario().horizonNanos()) {
+                firstOf(List.of(Cuts.until(best, behindTheStop())));
+            }
             return;
         }
         OptionalInt found = OptionalInt.of(0);

@@ -1,5 +1,11 @@
 package io.biplane.cli.store;
 
+import io.biplane.testbed.result.Inspection;
+import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The content of {@code replay.txt}: one line that can be pasted, with what identifies the run
@@ -19,16 +27,58 @@ import java.util.regex.Pattern;
  * @param seed of the run
  * @param buildId that ran it
  * @param digests of the traces, one a variant
+ * @param untilNanos of a run that was interrupted, how far each variant came; else empty
  */
 public record ReplayLine(
-        String command, String file, long seed, String buildId, List<String> digests) {
+        String command,
+        String file,
+        long seed,
+        String buildId,
+        List<String> digests,
+        List<Long> untilNanos) {
     private static final String NAME = "replay.txt";
 
-    private static final Pattern LINE = Pattern.compile(
-            "(biplane replay (\\S+) .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)\\s*");
+    private static final Pattern LINE =
+            Pattern.compile("(biplane replay (\\S+) .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
+                    + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*");
 
     public ReplayLine {
         digests = List.copyOf(digests);
+        untilNanos = List.copyOf(untilNanos);
+    }
+
+    /** Of a run that is over. */
+    public static ReplayLine of(RunResult result) {
+        RunHeader header = result.header();
+        return new ReplayLine(
+                header.replayCommand(),
+                header.file(),
+                header.first().seed(),
+                header.buildId(),
+                result.digests(),
+                result.verdict() == RunVerdict.INTERRUPTED
+                        ? result.variants().stream()
+                                .map(variant -> variant.trace().endedAtNanos())
+                                .toList()
+                        : List.of());
+    }
+
+    /** Whether the user has ended the run before its time. */
+    public boolean isInterrupted() {
+        return !untilNanos.isEmpty();
+    }
+
+    /** What a run to the end has to repeat; nothing of one that was interrupted. */
+    public List<String> wholeDigests() {
+        return isInterrupted() ? List.of() : digests;
+    }
+
+    /** A request for one variant alone, which goes no further than that variant came. */
+    public RunRequest asFarAsRecorded(RunRequest request, int variant) {
+        return variant < untilNanos.size()
+                ? request.inspecting(new Inspection(
+                        Long.MAX_VALUE, untilNanos.get(variant), (at, number, event) -> {}))
+                : request;
     }
 
     /** The flags that changed the scenario, as they were typed. */
@@ -40,10 +90,15 @@ public record ReplayLine(
 
     /** Writes it into a run's folder. */
     public void write(RunFolder folder) throws IOException {
+        String until = isInterrupted()
+                ? untilNanos.stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(",", " until=", ""))
+                : "";
         folder.write(
                 NAME,
                 command + "  # seed=" + seed + " build=" + buildId + " trace="
-                        + String.join(",", digests) + "\n");
+                        + String.join(",", digests) + until + "\n");
     }
 
     /** Reads it from a run's folder; empty when there is none, or it is not such a line. */
@@ -59,9 +114,12 @@ public record ReplayLine(
                         line.group(2),
                         Long.parseLong(line.group(3)),
                         line.group(4),
-                        Arrays.stream(line.group(5).split(","))
-                                .filter(digest -> !digest.isEmpty())
-                                .toList()))
+                        parts(line.group(5)).toList(),
+                        parts(line.group(6)).map(Long::valueOf).toList()))
                 : Optional.empty();
+    }
+
+    private static Stream<String> parts(String list) {
+        return list == null || list.isEmpty() ? Stream.empty() : Arrays.stream(list.split(","));
     }
 }

@@ -35,7 +35,8 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
                     .orElseThrow(() -> CommandFailure.usage(whyNone(folder)));
             String text = Files.readString(folder.resolve(SCENARIO), StandardCharsets.UTF_8);
             return new RunDirectory(
-                    ScenarioFile.parse(line.file(), text, Overrides.NONE.withSeed(line.seed())),
+                    ScenarioFile.parse(
+                            line.file(), SCENARIO, text, Overrides.NONE.withSeed(line.seed())),
                     line);
         } catch (IOException unreadable) {
             throw CommandFailure.of("cannot read the run in " + folder, unreadable);

@@ -2,10 +2,12 @@ package io.biplane.cli.swarm;
 
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -36,16 +38,23 @@ final class Cost {
             long begin = threads.getCurrentThreadCpuTime();
             try {
                 RunResult result = engine.run(request, observer);
-                for (VariantResult variant : result.variants()) {
-                    virtualNanos.addAndGet(variant.trace().endedAtNanos());
-                    events.addAndGet(variant.trace().eventCount());
-                }
+                count(result.variants());
                 return result;
+            } catch (RunCrashed crash) {
+                count(crash.results());
+                throw crash;
             } finally {
                 simulatingNanos.addAndGet(threads.getCurrentThreadCpuTime() - begin);
                 runs.incrementAndGet();
             }
         };
+    }
+
+    private void count(List<VariantResult> variants) {
+        for (VariantResult variant : variants) {
+            virtualNanos.addAndGet(variant.trace().endedAtNanos());
+            events.addAndGet(variant.trace().eventCount());
+        }
     }
 
     /**

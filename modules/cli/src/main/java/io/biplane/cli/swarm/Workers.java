@@ -108,11 +108,11 @@ record Workers(
                     ? Optional.empty()
                     : Optional.of(SwarmRun.ranOut(job.file(), job.seed()));
         } catch (RunCrashed crash) {
-            return Optional.of(SwarmRun.of(job.file(), job.seed(), crash));
+            return Optional.of(SwarmRun.of(job.file(), header, crash));
         } catch (RuntimeException failure) {
             // Outside any event: setting a variant up, or judging it.
             RunCrashed crash = new RunCrashed(header.first().variant(), 0, 0, failure);
-            return Optional.of(SwarmRun.of(job.file(), job.seed(), crash));
+            return Optional.of(SwarmRun.of(job.file(), header, crash));
         }
     }
 

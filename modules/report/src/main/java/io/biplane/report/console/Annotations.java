@@ -38,7 +38,7 @@ public final class Annotations {
 
         static Kind of(CheckResult check) {
             return switch (check.kind()) {
-                case INVARIANT, EXCEPTION -> CRASH;
+                case INVARIANT, EXCEPTION, CRASH -> CRASH;
                 case ALWAYS -> CHECK;
                 case STEP -> STEP;
                 case SOMETIMES -> ABSENCE;

@@ -9,8 +9,8 @@ import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The report page as it grows, from the verdict to the small print. */
 final class ReportPage {
@@ -84,15 +84,13 @@ final class ReportPage {
     }
 
     private String inWords() {
-        List<CheckResult.Kind> kinds = result.variants().stream()
-                .flatMap(variant -> variant.findings().checks().stream())
-                .map(CheckResult::kind)
-                .toList();
-        if (kinds.contains(CheckResult.Kind.INVARIANT)) {
-            return "an invariant is broken";
-        }
-        if (kinds.contains(CheckResult.Kind.EXCEPTION)) {
-            return "code has thrown an exception";
+        Optional<CheckResult.Kind> stop = result.stops().stream().findFirst();
+        if (stop.isPresent()) {
+            return switch (stop.get()) {
+                case INVARIANT -> "an invariant is broken";
+                case EXCEPTION -> "a workload has failed";
+                default -> "the simulator has failed";
+            };
         }
         long broken = count(Outcome.BROKEN);
         long unknown = count(Outcome.UNKNOWN);

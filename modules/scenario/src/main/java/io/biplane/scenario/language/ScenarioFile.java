@@ -100,8 +100,20 @@ public final class ScenarioFile {
      */
     public static ScenarioFile parse(String file, String text, Overrides overrides)
             throws InvalidScenario {
+        return parse(file, file, text, overrides);
+    }
+
+    /**
+     * Checks a text that stands for a file, and has other lines than that.
+     *
+     * @param file path for the scenario's name
+     * @param source where the text is, for positions
+     * @throws InvalidScenario with all its mistakes
+     */
+    public static ScenarioFile parse(String file, String source, String text, Overrides overrides)
+            throws InvalidScenario {
         List<Problem> syntax = new ArrayList<>();
-        Optional<Tree> read = TreeReader.read(file, text, syntax);
+        Optional<Tree> read = TreeReader.read(source, text, syntax);
         if (read.isEmpty()) {
             throw new InvalidScenario(syntax);
         }

@@ -394,6 +394,9 @@ public final class Reasons {
         // Who waits for an answer knows of its own messages; others of that machine may be lost,
         // too.
         troubles.loss(step.host(), host, step.fromNanos(), step.untilNanos())
+                // An earlier operation may have waited since before this one was due.
+                .or(() -> troubles.lastLoss(step.host(), host, step.fromNanos())
+                        .filter(lost -> !step.isOwn() && step.part() == Part.SEND))
                 .or(() -> troubles.loss(host, step.fromNanos(), step.untilNanos()))
                 .ifPresentOrElse(
                         lost -> chain.addAll(troubles.withStep(lostBetween(lost), host)),

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Answers what was wrong where and when in one run.
@@ -183,19 +184,31 @@ public record Troubles(
                 .toList();
     }
 
+    /** What is first lost when a wait is over has not caused it. */
+    private Stream<Losses.Stretch> lossesBefore(long from, long until) {
+        return losses.between(from, Math.max(from, until - 1)).stream();
+    }
+
     /** The stretch in which most messages from or to a machine were lost. */
     Optional<Losses.Stretch> loss(String host, long from, long until) {
-        return losses.between(from, until).stream()
+        return lossesBefore(from, until)
                 .filter(lost -> lost.from().equals(host) || lost.to().equals(host))
                 .max(Comparator.comparingLong(Losses.Stretch::count));
     }
 
     /** The same of one pair of machines, whoever sent. */
     Optional<Losses.Stretch> loss(String one, String other, long from, long until) {
-        return losses.between(from, until).stream()
+        return lossesBefore(from, until)
                 .filter(lost -> lost.from().equals(one) && lost.to().equals(other)
                         || lost.from().equals(other) && lost.to().equals(one))
                 .max(Comparator.comparingLong(Losses.Stretch::count));
+    }
+
+    /** The last stretch before an instant in which messages of one machine to another were lost. */
+    Optional<Losses.Stretch> lastLoss(String from, String to, long before) {
+        return lossesBefore(0, before)
+                .filter(lost -> lost.from().equals(from) && lost.to().equals(to))
+                .reduce((earlier, later) -> later);
     }
 
     // ------------------------------------------------------------------ lanes

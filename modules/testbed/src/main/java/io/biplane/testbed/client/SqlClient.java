@@ -92,9 +92,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         INSTANCE
     }
 
-    /**
-     * The load is over. What was due and has no answer is unanswered, and nothing is sent any more.
-     */
+    /** The load is over: what was due and has no answer is unanswered, and nothing is sent. */
     @TraceName("client.end")
     public enum End implements Command {
         INSTANCE

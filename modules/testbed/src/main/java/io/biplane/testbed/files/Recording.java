@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class Recording implements AutoCloseable {
     private final Optional<RunFiles> files;
     private final Optional<NodeLogs> logs;
+    private boolean isOver;
 
     /** Opens them in {@code folder}, which is made if missing. */
     public Recording(Optional<Path> folder) {
@@ -30,12 +31,19 @@ public final class Recording implements AutoCloseable {
      * @param simulationNanos since the simulation began, as logs have it
      */
     public void change(long atNanos, long simulationNanos, String host, StateChange change) {
+        if (isOver) {
+            return;
+        }
         files.ifPresent(kept -> kept.event(atNanos, host, change));
         logs.ifPresent(kept -> kept.change(simulationNanos, host, change));
     }
 
-    /** Takes what clients asked and were told; once, at the end. */
+    /**
+     * Takes what clients asked and were told; once, at the end. That the machines are killed
+     * afterwards is no part of the run.
+     */
     public void history(List<HistoryEvent> history) {
+        isOver = true;
         files.ifPresent(kept -> kept.history(history));
     }
 

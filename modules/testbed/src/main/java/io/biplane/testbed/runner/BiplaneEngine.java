@@ -49,7 +49,7 @@ public final class BiplaneEngine implements ScenarioEngine {
         observer.runStarted(request.header());
         List<Scenario> scenarios = request.header().scenarios();
         InOrder inOrder = new InOrder(observer, scenarios.size());
-        // The first variant that crashed: those behind it are not wanted any more.
+        // The first variant that left no result: those behind it are not wanted any more.
         AtomicInteger crashed = new AtomicInteger(Integer.MAX_VALUE);
         List<FutureTask<Optional<VariantResult>>> tasks = new ArrayList<>();
         for (int i = 0; i < scenarios.size(); i++) {
@@ -71,8 +71,8 @@ public final class BiplaneEngine implements ScenarioEngine {
     }
 
     /**
-     * Empty when it was not begun: the user had interrupted, or another had crashed, before its
-     * turn.
+     * Empty when it was not begun: the user had interrupted, or another had left no result, before
+     * its turn.
      */
     private Optional<VariantResult> runOne(
             RunRequest request, int index, InOrder inOrder, AtomicInteger crashed) {
@@ -86,7 +86,9 @@ public final class BiplaneEngine implements ScenarioEngine {
             Scenario scenario = request.header().scenarios().get(index);
             return Optional.of(drive(own, scenario, driver(own), inOrder.of(index)));
         } catch (RuntimeException | Error failure) {
-            crashed.accumulateAndGet(index, Math::min);
+            if (resultsOf(failure).isEmpty()) {
+                crashed.accumulateAndGet(index, Math::min);
+            }
             throw failure;
         } finally {
             inOrder.over(index);
@@ -122,30 +124,40 @@ public final class BiplaneEngine implements ScenarioEngine {
         }
     }
 
+    private static List<VariantResult> resultsOf(Throwable failure) {
+        return failure instanceof RunCrashed crash ? crash.results() : List.of();
+    }
+
     /**
-     * Waits for all; of several crashes the first variant's is thrown, as if they had run in turn.
+     * Waits for all. Of several crashes the first that left no result is thrown, else the first, as
+     * if they had run in turn.
      */
     private static List<VariantResult> results(List<FutureTask<Optional<VariantResult>>> tasks) {
         List<VariantResult> results = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();
         for (FutureTask<Optional<VariantResult>> task : tasks) {
             try {
-                task.get().filter(result -> failures.isEmpty()).ifPresent(results::add);
+                task.get().ifPresent(results::add);
             } catch (ExecutionException failed) {
                 failures.add(failed.getCause());
+                results.addAll(resultsOf(failed.getCause()));
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("stopped while variants ran", stopped);
             }
         }
-        if (!failures.isEmpty()) {
-            if (failures.get(0) instanceof Error error) {
+        for (Throwable failure : failures) {
+            if (failure instanceof Error error) {
                 throw error;
             }
-            if (failures.get(0) instanceof RunCrashed crash) {
-                throw crash.after(results);
+            if (resultsOf(failure).isEmpty()) {
+                throw (RuntimeException) failure;
             }
-            throw (RuntimeException) failures.get(0);
+        }
+        if (!failures.isEmpty()) {
+            RunCrashed first = ((RunCrashed) failures.get(0)).with(results);
+            failures.stream().skip(1).forEach(first::addSuppressed);
+            throw first;
         }
         return results;
     }

@@ -151,14 +151,13 @@ final class VariantOutcome {
                 Locale.ROOT,
                 "the run has stopped at %.3f s; what it expects is not judged",
                 cause.atNanos().orElseThrow() / 1e9));
-        List<StepOutcome> over = steps.stream()
-                .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED
-                        && step.ending() != StepOutcome.Ending.CUT_OFF)
+        List<StepOutcome> begun = steps.stream()
+                .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED)
                 .toList();
         return result(
                 seen,
                 RunVerdict.FAILED,
-                new VariantResult.Findings(List.of(cause), List.of(), measures(), notes, over));
+                new VariantResult.Findings(List.of(cause), List.of(), measures(), notes, begun));
     }
 
     private List<Measure> measures() {

@@ -103,7 +103,7 @@ final class VariantRun implements AutoCloseable {
         this.paths = new PathRecorder(losses, this::waited, this::processEnd, request.following());
         this.world = new World(plan, new PathListener(paths, observer));
         this.loads = world.loads();
-        this.stop = new Stop(scenario.variant(), simulation(), recording.isKept());
+        this.stop = new Stop(scenario.variant(), simulation());
         this.facts = new RunFacts(addresses());
         this.recorder = new RunRecorder(
                 world.clusters().all().stream().map(SimCluster::name).toList(),
@@ -208,7 +208,7 @@ final class VariantRun implements AutoCloseable {
             throw stop.by(failure);
         }
         if (stop.crash().isPresent()) {
-            throw stop.crash().get().with(result);
+            throw stop.crash().get().with(List.of(result));
         }
         return result;
     }

@@ -2,6 +2,7 @@ package io.biplane.testbed.golden;
 
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.Plant;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunVerdict;
@@ -36,7 +37,9 @@ final class RunPlayer {
                     : Plant.run(request, log, plants);
             log.end(ending(verdict));
         } catch (RunCrashed crash) {
-            log.end((crash.isOfInvariant() ? "STOPPED, exit 1, at " : "CRASHED, exit 70, at ")
+            log.end((crash.kind() == CheckResult.Kind.CRASH
+                            ? "CRASHED, exit 70, at "
+                            : "STOPPED, exit 1, at ")
                     + crash.place() + ": " + crash.getMessage());
         }
         return log.toString();

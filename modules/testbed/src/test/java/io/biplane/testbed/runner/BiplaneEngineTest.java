@@ -12,6 +12,7 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,7 @@ final class BiplaneEngineTest {
     }
 
     @Test
-    void in_turn_a_crash_ends_the_run_and_says_which_variant_it_was() throws Exception {
+    void in_turn_a_crash_ends_its_variant_alone_and_says_which_variant_it_was() throws Exception {
         RunRequest request = request(failingAt(50));
 
         RunCrashed crash = catchThrowableOfType(
@@ -77,11 +78,26 @@ final class BiplaneEngineTest {
         assertThat(crash).hasMessage("planted");
         assertThat(crash.variant().label()).isEqualTo("rate=20/s");
         assertThat(crash.eventNumber()).isPositive();
+        assertThat(crash.results())
+                .map(VariantResult::verdict)
+                .containsExactly(RunVerdict.FAILED, RunVerdict.PASSED, RunVerdict.PASSED);
+    }
+
+    @Test
+    void in_turn_a_crash_that_leaves_no_result_ends_the_run() throws Exception {
+        RunRequest request = request(() -> {
+            throw new OutOfMemoryError("planted");
+        });
+
+        RunCrashed crash = catchThrowableOfType(
+                RunCrashed.class, () -> new BiplaneEngine(true).run(request, observer));
+
+        assertThat(crash.results()).isEmpty();
         assertThat(started).containsExactly("rate=20/s");
     }
 
     @Test
-    void together_a_crash_ends_those_behind_it_too() throws Exception {
+    void together_a_crash_is_told_when_all_are_over() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(3);
         RunRequest request = request(failingAt(50)).on(threads);
 

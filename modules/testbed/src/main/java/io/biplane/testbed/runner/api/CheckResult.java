@@ -36,7 +36,14 @@ public record CheckResult(
         STEP,
         /** What has to hold in any run, and has stopped this one. */
         INVARIANT,
-        /** Code threw, which has stopped the run. */
-        EXCEPTION
+        /** A workload of the user's has thrown, which has stopped the run. */
+        EXCEPTION,
+        /** The simulator's own code has. */
+        CRASH;
+
+        /** Whether the run was over when it was noticed. */
+        public boolean endsRun() {
+            return this == INVARIANT || this == EXCEPTION || this == CRASH;
+        }
     }
 }

@@ -50,4 +50,9 @@ public record RunHeader(
         overrides.forEach(flag -> command.append(' ').append(flag));
         return command.toString();
     }
+
+    /** The same run with one of its variants alone. */
+    public RunHeader only(Scenario variant) {
+        return new RunHeader(List.of(variant), file, buildId, overrides, driver);
+    }
 }

@@ -5,8 +5,7 @@ import java.util.List;
 /**
  * A whole run: all variants of one scenario with one seed.
  *
- * @param variants in the order of {@link RunHeader#scenarios()}; fewer when the run was
- *     interrupted, or has stopped in one
+ * @param variants in the order of {@link RunHeader#scenarios()}; fewer when the run was interrupted
  * @param verdict the worst of the variants', or INTERRUPTED
  */
 public record RunResult(RunHeader header, List<VariantResult> variants, RunVerdict verdict) {
@@ -20,6 +19,15 @@ public record RunResult(RunHeader header, List<VariantResult> variants, RunVerdi
                 header,
                 variants,
                 RunVerdict.worst(variants.stream().map(VariantResult::verdict).toList()));
+    }
+
+    /** What has stopped variants before their end, in their order. */
+    public List<CheckResult.Kind> stops() {
+        return variants.stream()
+                .flatMap(variant -> variant.findings().checks().stream())
+                .map(CheckResult::kind)
+                .filter(CheckResult.Kind::endsRun)
+                .toList();
     }
 
     /** Digests of the variants' traces, in their order: what a replay has to repeat. */

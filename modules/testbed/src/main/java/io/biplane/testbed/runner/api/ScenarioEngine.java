@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
-import java.util.stream.Stream;
 
 /**
  * Executes scenarios. Found as a service ({@code META-INF/services}), so that the command and the
@@ -21,9 +20,23 @@ public interface ScenarioEngine {
     /**
      * Runs every scenario of the request, in order, on the calling thread.
      *
-     * @throws RunCrashed when an invariant broke, or code threw
+     * @throws RunCrashed of the first in which an invariant broke or code threw, when the others
+     *     are over
      */
     RunResult run(RunRequest request, RunObserver observer);
+
+    /**
+     * The same for who wants the result however the run ends; {@link RunResult#stops} says how.
+     *
+     * @throws RunCrashed when it has stopped and left no result
+     */
+    default RunResult runAsFarAsItGoes(RunRequest request, RunObserver observer) {
+        try {
+            return run(request, observer);
+        } catch (RunCrashed crash) {
+            return crash.result(request.header()).orElseThrow(() -> crash);
+        }
+    }
 
     /**
      * What may surprise about a scenario and can be told without a run, such as steps that its
@@ -82,19 +95,8 @@ public interface ScenarioEngine {
             return new RunCrashed(variant, virtualNanos, eventNumber, getCause(), at, results);
         }
 
-        /** The same with what its variant came to until then. */
-        public RunCrashed with(VariantResult own) {
-            return having(List.of(own));
-        }
-
-        /** The same behind variants that came to their end. */
-        public RunCrashed after(List<VariantResult> earlier) {
-            return results.isEmpty()
-                    ? this
-                    : having(Stream.concat(earlier.stream(), results.stream()).toList());
-        }
-
-        private RunCrashed having(List<VariantResult> soFar) {
+        /** The same with other {@link #results}. */
+        public RunCrashed with(List<VariantResult> soFar) {
             return new RunCrashed(variant, virtualNanos, eventNumber, getCause(), atNanos, soFar);
         }
 
@@ -139,14 +141,19 @@ public interface ScenarioEngine {
             return origin(this);
         }
 
-        /** Whether the simulated system has broken a promise; otherwise code has failed. */
-        public boolean isOfInvariant() {
-            return InvariantViolation.isIn(origin());
+        /** Who has failed: the simulated system, a user's workload, or the simulator. */
+        public CheckResult.Kind kind() {
+            if (origin() instanceof WorkloadFailed) {
+                return CheckResult.Kind.EXCEPTION;
+            }
+            return InvariantViolation.isIn(origin())
+                    ? CheckResult.Kind.INVARIANT
+                    : CheckResult.Kind.CRASH;
         }
 
         /**
-         * Of the variants before this one and, last, its own as far as it came, in which the crash
-         * is a broken check. Empty when the run keeps no files, or could not tell any more.
+         * Of the variants that were run, this one as far as it came and with the crash as its one
+         * check. Empty when it could not tell any more.
          */
         public List<VariantResult> results() {
             return results;

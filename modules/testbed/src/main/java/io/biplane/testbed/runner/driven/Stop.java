@@ -15,19 +15,13 @@ import java.util.OptionalLong;
 public final class Stop {
     private final Variant variant;
     private final Simulation simulation;
-    private final boolean isReported;
     private OptionalLong zeroNanos = OptionalLong.empty();
     private Optional<RunCrashed> crash = Optional.empty();
 
-    /**
-     * Of one variant's run.
-     *
-     * @param isReported whether anybody reads its result; if not, nothing is held back
-     */
-    public Stop(Variant variant, Simulation simulation, boolean isReported) {
+    /** Of one variant's run. */
+    public Stop(Variant variant, Simulation simulation) {
         this.variant = variant;
         this.simulation = simulation;
-        this.isReported = isReported;
     }
 
     /** The set-up is over: from now on times count from this instant. */
@@ -55,9 +49,7 @@ public final class Stop {
     public RunCrashed hold(Throwable failure) {
         RunCrashed held = by(failure);
         // What leaves its recording is no run of its own, and a report needs memory.
-        if (!isReported
-                || failure instanceof OutOfMemoryError
-                || ReplayDiverged.in(failure).isPresent()) {
+        if (failure instanceof OutOfMemoryError || ReplayDiverged.in(failure).isPresent()) {
             throw held;
         }
         return held;

@@ -8,6 +8,7 @@ import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -30,18 +31,18 @@ public final class EarlyEnds {
 
     /** An invariant, or code that threw. */
     public static CheckResult check(Scenario scenario, RunCrashed crash) {
-        boolean isInvariant = crash.isOfInvariant();
-        String signature = isInvariant
+        String signature = crash.kind() == CheckResult.Kind.INVARIANT
                 ? crash.getMessage()
                 : FailureClass.ofException(crash.origin()).name();
-        String host = crash.host().isEmpty() ? "" : "on " + crash.host() + ", ";
+        // Invariants and workloads say who they are.
+        String who = crash.kind() == CheckResult.Kind.CRASH ? signature + ": " : "";
+        String where = (crash.host().isEmpty() ? "" : "on " + crash.host() + ", ") + "event "
+                + crash.eventNumber() + (crash.atNanos().isEmpty() ? " of the set-up" : "");
         return new CheckResult(
-                isInvariant ? "invariant" : "exception",
-                isInvariant ? CheckResult.Kind.INVARIANT : CheckResult.Kind.EXCEPTION,
+                crash.kind().name().toLowerCase(Locale.ROOT),
+                crash.kind(),
                 Outcome.BROKEN,
-                (isInvariant ? "" : signature + ": ") + crash.getMessage() + " (" + host + "event "
-                        + crash.eventNumber()
-                        + (crash.atNanos().isEmpty() ? " of the set-up)" : ")"),
+                who + crash.getMessage() + " (" + where + ")",
                 crash.atNanos(),
                 Optional.empty(),
                 signature,

@@ -1,7 +1,7 @@
 package io.biplane.testbed.runner.own;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
+import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 import io.biplane.testbed.workload.Workload;
@@ -69,11 +69,16 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         try {
             given = answer.get();
         } catch (RuntimeException | Error thrown) {
-            throw new InvariantViolation(
-                    own.simpleName() + ": " + what + " threw " + own.told(thrown), thrown);
+            throw new WorkloadFailed(
+                    thrown.getClass().getSimpleName() + " in " + own.simpleName(),
+                    own.simpleName() + ": " + what + " threw " + own.told(thrown),
+                    thrown);
         }
         if (given == null) {
-            throw new InvariantViolation(own.simpleName() + ": " + what + " returned null");
+            throw new WorkloadFailed(
+                    "null from " + own.simpleName(),
+                    own.simpleName() + ": " + what + " returned null",
+                    null);
         }
         return given;
     }

@@ -80,7 +80,7 @@ public record Reach(
         return traits;
     }
 
-    /** Of a run that came to its end. */
+    /** Of a run, as far as it came. */
     static Reach of(RunResult result) {
         TreeMap<String, Integer> faults = new TreeMap<>();
         result.variants().stream()

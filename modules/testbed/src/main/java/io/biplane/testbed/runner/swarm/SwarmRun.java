@@ -74,13 +74,14 @@ public record SwarmRun(
     }
 
     /** Of a run that an invariant, or a mistake in the code, ended. */
-    public static SwarmRun of(String file, long seed, RunCrashed crash) {
+    public static SwarmRun of(String file, RunHeader header, RunCrashed crash) {
+        long seed = header.first().seed();
         return new SwarmRun(
                 file,
                 seed,
                 Verdict.BROKEN,
                 Optional.of(SeedRun.of(seed, crash)),
-                Reach.NONE,
+                crash.result(header).map(Reach::of).orElse(Reach.NONE),
                 Confirmation.MISSING,
                 List.of());
     }

@@ -7,6 +7,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.ThresholdResult;
+import io.biplane.testbed.runner.api.WorkloadFailed;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -77,14 +78,15 @@ public record FailureClass(Kind kind, String name, String witness)
 
     /** The class of a run that the simulator did not finish. */
     static FailureClass of(RunCrashed crash) {
-        return crash.isOfInvariant()
+        return crash.kind() == CheckResult.Kind.INVARIANT
                 ? ofInvariant(crash.getMessage())
                 : ofException(crash.origin());
     }
 
     /** The class of code that threw. */
     public static FailureClass ofException(Throwable failure) {
-        return new FailureClass(Kind.EXCEPTION, thrown(failure), "");
+        String name = failure instanceof WorkloadFailed own ? own.kind() : thrown(failure);
+        return new FailureClass(Kind.EXCEPTION, name, "");
     }
 
     /** The class of a broken invariant, by what was said of it. */
@@ -130,7 +132,7 @@ public record FailureClass(Kind kind, String name, String witness)
                         check.name().replaceAll("#[0-9]+", ""),
                         witness(check.signature()));
             case INVARIANT -> ofInvariant(check.signature());
-            case EXCEPTION -> new FailureClass(Kind.EXCEPTION, check.signature(), "");
+            case EXCEPTION, CRASH -> new FailureClass(Kind.EXCEPTION, check.signature(), "");
             case SOMETIMES -> new FailureClass(Kind.ABSENCE, check.name(), "");
         };
     }

@@ -38,7 +38,7 @@ public record SeedRun(
         INCONCLUSIVE,
         /** Something was broken, be it an invariant. */
         FAILED,
-        /** Code threw: the simulator's, or a workload's. */
+        /** The simulator itself failed. */
         CRASHED;
 
         static Ending of(RunVerdict verdict) {
@@ -110,7 +110,7 @@ public record SeedRun(
         String label = crash.variant().label();
         return new SeedRun(
                 seed,
-                crash.isOfInvariant() ? Ending.FAILED : Ending.CRASHED,
+                crash.kind() == CheckResult.Kind.CRASH ? Ending.CRASHED : Ending.FAILED,
                 List.of(),
                 (label.isEmpty() ? "" : label + " ") + crash.place() + ": " + crash.getMessage(),
                 List.of(FailureClass.of(crash)));

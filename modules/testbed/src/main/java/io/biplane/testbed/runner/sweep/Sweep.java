@@ -16,10 +16,17 @@ import java.util.Optional;
  *     interrupted
  */
 public record Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
-    /** The worst first: by how it ended, then by how long its clients had nothing, then by seed. */
+    /**
+     * The worst first: by how it ended and what was broken, then by how long its clients had
+     * nothing, then by seed.
+     */
     private static final Comparator<SeedRun> WORST_FIRST = Comparator.comparing(SeedRun::ending)
-            .thenComparingDouble(SeedRun::outageNanos)
             .reversed()
+            .thenComparing(run -> run.failures().stream()
+                    .findFirst()
+                    .map(FailureClass::kind)
+                    .orElse(FailureClass.Kind.ABSENCE))
+            .thenComparing(SeedRun::outageNanos, Comparator.reverseOrder())
             .thenComparingLong(SeedRun::seed);
 
     public Sweep {
