@@ -30,6 +30,8 @@ final class Shrinker {
     /** Of so many operations one is left at first. Our choice. */
     private static final List<Integer> THINNED = List.of(64, 16, 4);
 
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
     private final Judge judge;
     private final Trials trials;
     private final Consumer<Tree> smaller;
@@ -77,6 +79,10 @@ final class Shrinker {
             }
         } while (fewerStepsWithMoreLoad(cut));
         certainNodes();
+        // A bound, or what a step demands, would be broken by coming too early alone.
+        if (baseline.failure().kind().compareTo(FailureClass.Kind.CHECK) <= 0 && soonerSteps()) {
+            shorterRun(baseline.failure());
+        }
         fewer(() -> Counts.ofClusters(best));
         // Operations that share a client wait for each other, which would break any bound.
         if (!baseline.isOfMany()) {
@@ -280,6 +286,29 @@ final class Shrinker {
                     })
                     .toList());
         }
+    }
+
+    /**
+     * Takes out time in which nothing is done, by whole seconds: most timers have the phase then
+     * that they had.
+     *
+     * @return whether any went
+     */
+    private boolean soonerSteps() {
+        Tree before = best;
+        for (int i = 0; i < Cuts.instants(best).size(); i++) {
+            OptionalInt found = OptionalInt.of(0);
+            while (found.isPresent()) {
+                List<Long> instants = Cuts.instants(best);
+                long idle = instants.get(i) - (i == 0 ? 0 : instants.get(i - 1));
+                List<Tree> sooner = new ArrayList<>();
+                for (long seconds = (idle - 1) / SECOND_NANOS; seconds > 0; seconds /= 2) {
+                    sooner.add(Cuts.sooner(best, instants.get(i), seconds * SECOND_NANOS));
+                }
+                found = firstOf(sooner);
+            }
+        }
+        return best != before;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 
 /** With an engine that fails when certain things are in a scenario, those alone are left. */
 class ShrinkerTest {
@@ -120,6 +122,21 @@ class ShrinkerTest {
                 .doesNotContain("description", "expect", "cores", "loss", "other");
     }
 
+    @Test
+    void steps_come_as_soon_as_the_failure_lets_them() throws Exception {
+        ToLongBiFunction<Scenario, String> at =
+                (scenario, id) -> ((StepTrigger.At) scenario.steps(id).get(0).trigger()).atNanos();
+        Predicate<Scenario> twoSecondsApart = scenario -> has(scenario, "still")
+                && has(scenario, "moved")
+                && at.applyAsLong(scenario, "moved") - at.applyAsLong(scenario, "still")
+                        >= 2_000_000_000L;
+
+        Shrunk shrunk = shrink(engine(twoSecondsApart, scenario -> false), 1);
+
+        assertThat(at.applyAsLong(shrunk.scenario(), "still")).isEqualTo(1_000_000_000L);
+        assertThat(at.applyAsLong(shrunk.scenario(), "moved")).isEqualTo(3_000_000_000L);
+    }
+
     /** One fails at the same rate as an open load; the other has to wait for its answers. */
     @Test
     void when_loadsAreClosed_then_thoseThatFailAsOpenOnesLoseTheirOperations() throws Exception {
@@ -147,7 +164,7 @@ class ShrinkerTest {
                 scenario: a chain
                 clusters: { east: { nodes: 3 } }
                 timeline:
-                  - { at: 2s, id: first, restart: n1 }
+                  - { at: 700ms, id: first, restart: n1 }
                   - { after: first, id: second, restart: n2 }
                   - { after: second, id: third, restart: n3 }
                   - { after: third, wait: 1s, id: fourth, restart: n1 }
@@ -160,7 +177,7 @@ class ShrinkerTest {
         assertThat(shrunk.scenario().timeline())
                 .extracting(step -> step.id())
                 .containsExactly("second", "fourth");
-        assertThat(shrunk.text()).contains("at: 2s", "after: second");
+        assertThat(shrunk.text()).contains("at: 700ms", "after: second");
     }
 
     /** The budget is over after the first smaller run: the names take no run of their own. */

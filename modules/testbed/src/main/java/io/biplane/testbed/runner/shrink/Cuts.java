@@ -159,6 +159,29 @@ public final class Cuts {
         return nanos(step, FOR);
     }
 
+    /** The instants at which steps are written to fire, ascending and each once. */
+    public static List<Long> instants(Tree file) {
+        return steps(file).stream()
+                .flatMapToLong(step -> nanos(step, AT).stream())
+                .sorted()
+                .distinct()
+                .boxed()
+                .toList();
+    }
+
+    /** The file in which all steps from an instant on fire so much sooner. */
+    public static Tree sooner(Tree file, long fromNanos, long byNanos) {
+        List<Tree> steps = new ArrayList<>();
+        for (Tree step : steps(file)) {
+            long at = nanos(step, AT).orElse(-1);
+            steps.add(
+                    at < fromNanos
+                            ? step
+                            : with(step, scalar(DurationText.print(at - byNanos)), AT));
+        }
+        return withSteps(file, steps);
+    }
+
     /** The step with another length. */
     public static Tree lasting(Tree step, long nanos) {
         return with(step, scalar(DurationText.print(nanos)), FOR);
