@@ -189,18 +189,28 @@ final class LeaseReasons {
                 holder + " lost the support of its peers" + at + ", and its lease with it";
             default -> holder + "'s lease ran out" + at;
         };
-        Optional<Cause> own = whySilent(gap);
-        List<Trouble> others = own.isPresent() ? List.of() : othersDown(gap);
-        Optional<Cause> why = own.or(() -> whyUnheard(gap, others)).or(() -> wrongClock(gap));
-        if (why.isEmpty()) {
-            return troubles.withStep(new Cause(Kind.LEASE, gap.fromNanos(), what), holder);
+        Optional<Trouble> hindered =
+                troubles.hindrance(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos());
+        if (hindered.isPresent()) {
+            Trouble found = hindered.get();
+            Cause why = new Cause(found.kind(), found.fromNanos(), "it " + found.since());
+            return troubles.withStep(because(what, why), holder);
         }
+        Optional<Losses.Stretch> lost = lostRenewals(gap);
+        if (lost.isPresent()) {
+            return troubles.withStep(because(what, whyLost(gap, lost.get())), holder, lost.get());
+        }
+        List<Trouble> others = othersDown(gap);
         return troubles.withStep(
-                new Cause(
-                        why.get().kind(),
-                        why.get().atNanos(),
-                        what + ", because " + why.get().text()),
+                whyUnheard(gap, others)
+                        .or(() -> wrongClock(gap))
+                        .map(why -> because(what, why))
+                        .orElse(new Cause(Kind.LEASE, gap.fromNanos(), what)),
                 others.isEmpty() ? holder : others.get(0).host());
+    }
+
+    private static Cause because(String what, Cause why) {
+        return new Cause(why.kind(), why.atNanos(), what + ", because " + why.text());
     }
 
     /**
@@ -242,32 +252,30 @@ final class LeaseReasons {
                         "its clock was wrong from " + Troubles.seconds(from) + " on"));
     }
 
-    /** Why a node that runs could not renew what its leases hang on. */
-    private Optional<Cause> whySilent(LeaseGap gap) {
+    /** What was lost of that by which a node renews what its leases hang on. */
+    private Optional<Losses.Stretch> lostRenewals(LeaseGap gap) {
         String holder = gap.holder();
-        long from = gap.fromNanos() - BEFORE_EXPIRY_NANOS;
-        Optional<Trouble> condition = troubles.hindrance(holder, from, gap.fromNanos());
-        if (condition.isPresent()) {
-            Trouble found = condition.get();
-            return Optional.of(new Cause(found.kind(), found.fromNanos(), "it " + found.since()));
-        }
-        String beats = gap.kind().equals("epoch") ? "heartbeats" : "messages";
         String judge = troubles.holder(
                         Lane.Kind.LEASE, SimClusters.beside(holder, LIVENESS), gap.fromNanos())
                 .orElse("");
-        return troubles.losses(holder, from, gap.fromNanos()).stream()
+        return troubles
+                .losses(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos())
+                .stream()
                 .max(Comparator.comparing((Losses.Stretch lost) ->
                                 lost.from().equals(judge) || lost.to().equals(judge))
-                        .thenComparing(lost -> lost.from().equals(holder))
-                        .thenComparing(Losses.Stretch::count))
-                .map(lost -> new Cause(
-                        Kind.NETWORK,
-                        lost.fromNanos(),
-                        (lost.from().equals(holder)
-                                        ? "its " + beats + " to " + lost.to()
-                                        : "what " + lost.from() + " sent it")
-                                + " were lost from " + Troubles.seconds(lost.fromNanos())
-                                + " on"));
+                        .thenComparing(lost -> lost.from().equals(gap.holder()))
+                        .thenComparing(Losses.Stretch::count));
+    }
+
+    private static Cause whyLost(LeaseGap gap, Losses.Stretch lost) {
+        String beats = gap.kind().equals("epoch") ? "heartbeats" : "messages";
+        return new Cause(
+                Kind.NETWORK,
+                lost.fromNanos(),
+                (lost.from().equals(gap.holder())
+                                ? "its " + beats + " to " + lost.to()
+                                : "the messages of " + lost.from() + " to it")
+                        + " were lost from " + Troubles.seconds(lost.fromNanos()) + " on");
     }
 
     private Cause takenOver(LeaseGap gap) {

@@ -66,6 +66,12 @@ public final class Reasons {
         if (done - due < SLOW_NANOS || path.steps().isEmpty()) {
             return List.of();
         }
+        List<Cause> standstill = troubles.standstill(due, done, EXPLAINING_SHARE);
+        return standstill.isEmpty() ? ofWaits(whole, path, due, done) : standstill;
+    }
+
+    /** @param path what there is of the whole one in the stretch */
+    private List<Cause> ofWaits(OperationPath whole, OperationPath path, long due, long done) {
         List<Step> waits = PathWaits.longestFirst(path.steps());
         Step most = waits.get(0);
         boolean isLookup = most.part() == Part.ROUTE;
@@ -243,9 +249,8 @@ public final class Reasons {
     private List<Cause> connect(Step step) {
         String load = step.host().substring(step.host().indexOf('-') + 1);
         return troubles.withoutBackend(load, step.fromNanos(), step.untilNanos())
-                .filter(none -> Math.min(none.untilNanos(), step.untilNanos())
-                                - Math.max(none.fromNanos(), step.fromNanos())
-                        >= step.nanos() / 2)
+                .filter(none ->
+                        none.nanosWithin(step.fromNanos(), step.untilNanos()) >= step.nanos() / 2)
                 .map(this::unchecked)
                 .orElseGet(() -> ofMachine(step, Kind.SESSION));
     }
@@ -319,7 +324,7 @@ public final class Reasons {
                 holder + ", which held the lease of " + step.about()
                         + ", did not answer, and others refused the requests"));
         troubles.loss(holder, step.fromNanos(), step.untilNanos())
-                .ifPresent(lost -> chain.addAll(troubles.withStep(lostBetween(lost), holder)));
+                .ifPresent(lost -> chain.addAll(lostBetween(lost, holder)));
         return chain;
     }
 
@@ -336,7 +341,7 @@ public final class Reasons {
                         + leader.map(node -> ", for " + node + ", which led its Raft group")
                                 .orElse(", while nobody led its Raft group")));
         troubles.loss(step.host(), step.fromNanos(), step.untilNanos())
-                .ifPresent(lost -> chain.addAll(troubles.withStep(lostBetween(lost), step.host())));
+                .ifPresent(lost -> chain.addAll(lostBetween(lost, step.host())));
         return chain;
     }
 
@@ -394,12 +399,12 @@ public final class Reasons {
         // Who waits for an answer knows of its own messages; others of that machine may be lost,
         // too.
         troubles.loss(step.host(), host, step.fromNanos(), step.untilNanos())
-                // An earlier operation may have waited since before this one was due.
+                // It may have been sent before the stretch that is asked about.
                 .or(() -> troubles.lastLoss(step.host(), host, step.fromNanos())
-                        .filter(lost -> !step.isOwn() && step.part() == Part.SEND))
+                        .filter(lost -> step.part() == Part.SEND))
                 .or(() -> troubles.loss(host, step.fromNanos(), step.untilNanos()))
                 .ifPresentOrElse(
-                        lost -> chain.addAll(troubles.withStep(lostBetween(lost), host)),
+                        lost -> chain.addAll(lostBetween(lost, host)),
                         () -> troubles.step(host, step.fromNanos(), step.untilNanos())
                                 .ifPresent(chain::add));
         return chain;
@@ -423,12 +428,14 @@ public final class Reasons {
         };
     }
 
-    private static Cause lostBetween(Losses.Stretch lost) {
-        return new Cause(
+    /** @param host the one of the two that was waited for */
+    private List<Cause> lostBetween(Losses.Stretch lost, String host) {
+        Cause cause = new Cause(
                 Kind.NETWORK,
                 lost.fromNanos(),
                 "messages from " + lost.from() + " to " + lost.to() + " were lost from "
                         + Troubles.seconds(lost.fromNanos()) + " on");
+        return troubles.withStep(cause, host, lost);
     }
 
     /**
@@ -441,7 +448,7 @@ public final class Reasons {
         Optional<Losses.Stretch> lost =
                 troubles.loss(step.host(), step.fromNanos(), step.untilNanos());
         if (lost.isPresent()) {
-            chain.addAll(troubles.withStep(lostBetween(lost.get()), step.host()));
+            chain.addAll(lostBetween(lost.get(), step.host()));
             return chain;
         }
         for (String node : troubles.nodes()) {

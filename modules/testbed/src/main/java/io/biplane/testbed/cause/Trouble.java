@@ -31,6 +31,11 @@ record Trouble(
                 : text + " from " + Troubles.seconds(fromNanos) + " on";
     }
 
+    /** How much of a stretch that it touches it takes. */
+    long nanosWithin(long from, long until) {
+        return Math.min(untilNanos, until) - Math.max(fromNanos, from);
+    }
+
     boolean touches(long from, long until) {
         return fromNanos <= until && untilNanos >= from;
     }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath;
@@ -42,6 +43,9 @@ public record Troubles(
      * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.
      */
     private static final long STOPPING_NANOS_MAX = 11_000_000_000L;
+
+    /** Source: RFC 6298, 2.1; no connection waits longer before it first sends again. */
+    private static final long FIRST_TIMEOUT_NANOS = 1_000_000_000L;
 
     private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
 
@@ -157,6 +161,27 @@ public record Troubles(
                 new Trouble(kind, lane.subject(), text, segment.fromNanos(), segment.untilNanos()));
     }
 
+    /**
+     * Why those who ask did nothing for at least a share of a stretch: they stood still themselves,
+     * and whatever they seem to wait for is not to blame. Empty when they did not.
+     */
+    List<Cause> standstill(long from, long until, double share) {
+        return load.stream()
+                .flatMap(asking -> facts.conditions(Loads.hostOf(asking), from, until).stream())
+                .filter(still -> still.nanosWithin(from, until) >= (until - from) * share)
+                .findFirst()
+                .map(this::standstill)
+                .orElse(List.of());
+    }
+
+    private List<Cause> standstill(Trouble still) {
+        long at = still.fromNanos();
+        List<Cause> chain = new ArrayList<>(
+                List.of(new Cause(still.kind(), at, "the clients " + still.since())));
+        last(load.orElseThrow(), at, at, Subject.PROCESSOR::equals).ifPresent(chain::add);
+        return chain;
+    }
+
     /** All nodes of the cluster. */
     List<String> nodes() {
         return lanes.stream()
@@ -169,8 +194,7 @@ public record Troubles(
     Optional<Trouble> withoutBackend(String load, long from, long until) {
         return facts.withoutBackend(load, nodes()).stream()
                 .filter(condition -> condition.touches(from, until))
-                .max(Comparator.comparingLong(condition -> Math.min(condition.untilNanos(), until)
-                        - Math.max(condition.fromNanos(), from)));
+                .max(Comparator.comparingLong(condition -> condition.nanosWithin(from, until)));
     }
 
     // ------------------------------------------------------------------ the network
@@ -204,11 +228,24 @@ public record Troubles(
                 .max(Comparator.comparingLong(Losses.Stretch::count));
     }
 
-    /** The last stretch before an instant in which messages of one machine to another were lost. */
+    /**
+     * The last stretch before an instant in which messages of one machine to another were lost, if
+     * TCP may not have sent them again by then: it doubles its timeout, so that they wait once more
+     * as long as the fault has kept them.
+     */
     Optional<Losses.Stretch> lastLoss(String from, String to, long before) {
         return lossesBefore(0, before)
                 .filter(lost -> lost.from().equals(from) && lost.to().equals(to))
-                .reduce((earlier, later) -> later);
+                .reduce((earlier, later) -> later)
+                .filter(lost -> before <= sentAgainAtNanos(lost));
+    }
+
+    private long sentAgainAtNanos(Losses.Stretch lost) {
+        long over = naming(lost.to())
+                .filter(step -> isInForce(step, lost.fromNanos(), lost.fromNanos()))
+                .mapToLong(step -> step.endNanos(Long.MAX_VALUE / 4))
+                .reduce(lost.untilNanos(), Math::max);
+        return over + (over - lost.fromNanos()) + FIRST_TIMEOUT_NANOS;
     }
 
     // ------------------------------------------------------------------ lanes
@@ -243,8 +280,31 @@ public record Troubles(
                                 : last(host, at, at, subject::equals))
                         .stream())
                 .findFirst()
+                .or(() -> lingering(kind, host, at))
                 .ifPresent(chain::add);
         return chain;
+    }
+
+    /** Of two machines between which something was lost, a step may name either. */
+    List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
+        List<Cause> chain = withStep(cause, host);
+        return chain.size() > 1
+                ? chain
+                : withStep(cause, lost.from().equals(host) ? lost.to() : lost.from());
+    }
+
+    /**
+     * Damage to a disk, or connections that are forgotten, take a moment and are felt later: the
+     * last fault of that part of a machine, if it was such a one.
+     */
+    private Optional<Cause> lingering(Kind kind, String host, long at) {
+        Subject subject = subjects(kind).get(0);
+        return naming(host)
+                .filter(step -> kind == Kind.DISK || kind == Kind.NETWORK)
+                .filter(step -> step.action().subject() == subject && step.fromNanos() <= at)
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .filter(step -> !step.lasting())
+                .map(Troubles::cause);
     }
 
     /** What a step acts on that brings such a cause about, the likeliest first. */
@@ -284,12 +344,15 @@ public record Troubles(
     }
 
     private Optional<Cause> last(String host, long from, long until, Predicate<Subject> subject) {
-        return steps.stream()
-                .filter(step -> subject.test(step.action().subject())
-                        && isInForce(step, from, until)
-                        && words(step.label()).contains(host))
+        return naming(host)
+                .filter(step ->
+                        subject.test(step.action().subject()) && isInForce(step, from, until))
                 .max(Comparator.comparingLong(FaultWindow::fromNanos))
                 .map(Troubles::cause);
+    }
+
+    private Stream<FaultWindow> naming(String host) {
+        return steps.stream().filter(step -> words(step.label()).contains(host));
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */

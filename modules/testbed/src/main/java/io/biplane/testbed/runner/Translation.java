@@ -13,6 +13,7 @@ import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.RangeRef;
@@ -90,7 +91,7 @@ public final class Translation {
         if (verb instanceof MachineFault.OfClock) {
             return Subject.CLOCK;
         }
-        if (verb instanceof MachineFault.OfProcessor) {
+        if (verb instanceof MachineFault.OfProcessor || verb instanceof ClientFault.PauseClients) {
             return Subject.PROCESSOR;
         }
         if (verb instanceof MachineFault.OfDisk) {
