@@ -10,6 +10,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void the_files_and_seeds_behind_it_are_run_and_the_code_is_that_of_a_failure()
             throws Exception {
         String dark = file("dark", "horizon: 5s\n");
@@ -189,6 +191,20 @@ public class StoppedRunTest {
     }
 
     @Test
+    void the_events_behind_the_horizon_can_be_stepped_through() throws Exception {
+        ScenarioEngine engine = breakingAfter(2_550_000_000L, scenario -> true);
+        told(engine, 1, "run", file("dark", "horizon: 1200ms\n"), "--seed=1");
+        String run = latest().toString();
+
+        assertThat(told(engine, 2, "explain", run, "--at=2.55s"))
+                .contains("biplane replay " + run + " --step --from 2.55s");
+        assertThat(told(engine, 1, "replay", run, "--step", "--from=2s"))
+                .containsPattern("\n +2\\.\\d{9}s .*\n(.*\n)*invariant: two leaders")
+                .doesNotContainPattern("\n +1\\.\\d{9}s ");
+    }
+
+    @Test
+    @Tag("slow")
     void among_seeds_it_is_worse_than_a_broken_bound_and_what_it_reached_counts() throws Exception {
         String file = Files.writeString(
                         folder.resolve("tight.yaml"),
@@ -197,7 +213,7 @@ public class StoppedRunTest {
         ScenarioEngine engine = breakingAfter(900_000_000L, scenario -> scenario.seed() == 2);
 
         assertThat(told(engine, 1, "run", file, "--seeds=1..3", "--jobs=1"))
-                .contains("worst   seed 2, FAILED", "held with every other seed");
+                .contains("worst   seed 2, FAILED", "held with every seed that ran to its end");
         // The process that is to confirm it has nothing planted.
         told(
                 breakingAfter(900_000_000L, scenario -> true),
@@ -216,6 +232,7 @@ public class StoppedRunTest {
      * Whatever the horizon, it stops at 1.55 s: before that it would while the cluster recovers.
      */
     @Test
+    @Tag("slow")
     void a_shrunk_run_stops_within_its_horizon() throws Exception {
         ScenarioEngine engine = breakingAfter(1_550_000_000L, scenario -> true);
         Path shrunk = folder.resolve("shrunk.yaml");
@@ -322,6 +339,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void code_that_throws_has_a_report_too_and_the_code_of_an_internal_error() throws Exception {
         String file = file("dark", "horizon: 2s\n");
         ScenarioEngine engine = Planted.in((scenario, simulation) ->

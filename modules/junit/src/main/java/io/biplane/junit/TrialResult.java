@@ -2,7 +2,6 @@ package io.biplane.junit;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.TestName;
-import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunResult;
@@ -58,7 +57,7 @@ record TrialResult(
                     seed, SwarmRun.Verdict.VACUOUS, "", "", result, Optional.of(thrown));
         }
         // All that is thrown inside a simulation comes out of it in the same wrapper.
-        Throwable origin = unwrapped(thrown);
+        Throwable origin = RunCrashed.origin(thrown);
         String type = origin.getClass().getSimpleName();
         String place = Arrays.stream(origin.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(test.type().getName()))
@@ -109,12 +108,7 @@ record TrialResult(
 
     /** What the test or the simulation threw at first; empty when the run came to its end. */
     Optional<Throwable> origin() {
-        return cause.map(TrialResult::unwrapped);
-    }
-
-    private static Throwable unwrapped(Throwable thrown) {
-        boolean isWrapper = thrown instanceof RunCrashed || thrown instanceof RunStopped;
-        return isWrapper && thrown.getCause() != null ? unwrapped(thrown.getCause()) : thrown;
+        return cause.map(thrown -> RunCrashed.origin(thrown));
     }
 
     /** Whether this failure may be a known bug, rather than a mistake of the test itself. */

@@ -54,7 +54,7 @@ record Around(List<String> events, List<String> troubles, List<FaultWindow> faul
     /**
      * Makes the run once more and looks.
      *
-     * @param failedNanos the run is made until here, which is before the failure ends it
+     * @param failedNanos the run is made until here
      */
     static Around of(Scenario scenario, Judge judge, Bisection.Turn turn, long failedNanos)
             throws IOException {

@@ -101,7 +101,8 @@ final class Blaming {
                             : ExitCode.INCONCLUSIVE,
                     "no future was tried to its end; give it a larger --budget");
         }
-        Around around = Around.of(scenario, judge, bisection.turn(), lastSafeNanos(baseline));
+        long failedNanos = Math.min(baseline.judged().endedAtNanos(), baseline.endNanos());
+        Around around = Around.of(scenario, judge, bisection.turn(), failedNanos);
         return new Found(
                 new Blame(
                         baseline.failure(),
@@ -111,17 +112,6 @@ final class Blaming {
                         around,
                         replay(named, bisection.turn())),
                 !over.getAsBoolean());
-    }
-
-    /**
-     * How far the run can be made without what ends it. One that reaches its horizon goes on to the
-     * recovery and the final reads, where an invariant may break, too.
-     */
-    private static long lastSafeNanos(Baseline baseline) {
-        long nanos = Math.min(baseline.judged().endedAtNanos(), baseline.endNanos());
-        return baseline.failure().kind().endsRun()
-                ? Math.min(nanos, baseline.scenario().horizonNanos() - 1)
-                : nanos;
     }
 
     /** The run as far as it matters; all of it where the failure does not come back without. */

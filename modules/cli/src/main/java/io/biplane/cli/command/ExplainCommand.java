@@ -208,9 +208,12 @@ final class ExplainCommand implements Callable<Integer> {
         if (Narrator.isBehind(nanos, endNanos)) {
             throw CommandFailure.usage(String.format(
                     Locale.ROOT,
-                    "--at: %s lies outside the run, which goes from 0s to %.3fs",
+                    "--at: %1$s lies outside the run, which goes from 0s to %2$.3fs; of a recovery"
+                            + " behind its horizon there are events alone:"
+                            + " biplane replay %3$s --step --from %1$s",
                     at.orElseThrow(),
-                    endNanos / 1e9));
+                    endNanos / 1e9,
+                    folder));
         }
     }
 

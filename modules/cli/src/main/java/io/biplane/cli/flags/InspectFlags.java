@@ -43,7 +43,7 @@ public final class InspectFlags {
         return nanos("--from", from, 0);
     }
 
-    /** Where the replay ends; far away when it goes to its horizon. */
+    /** Where the replay ends; far away when it goes to its end. */
     public long untilNanos() {
         long nanos = nanos("--until", until, Long.MAX_VALUE);
         if (step && nanos <= fromNanos()) {

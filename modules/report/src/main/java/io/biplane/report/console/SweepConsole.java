@@ -146,8 +146,8 @@ public final class SweepConsole {
         int held = checks.size() - notHeld.size();
         if (held > 0) {
             line("    " + options.style().sign(Outcome.HELD) + " " + held
-                    + (held == 1 ? " check" : " checks") + " held with every "
-                    + (areAllJudged ? "seed" : "other seed"));
+                    + (held == 1 ? " check" : " checks") + " held with every seed"
+                    + (areAllJudged ? "" : " that ran to its end"));
         }
     }
 

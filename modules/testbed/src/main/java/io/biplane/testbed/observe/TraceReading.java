@@ -17,9 +17,12 @@ public final class TraceReading {
     public TraceReading(Inspection inspection, Simulation simulation, long zeroNanos) {
         this.inspection = inspection;
         this.simulation = simulation;
-        this.listener = event -> inspection
-                .reader()
-                .event(event.atNanos() - zeroNanos, simulation.eventCount(), event);
+        this.listener = event -> {
+            long at = event.atNanos() - zeroNanos;
+            if (at >= inspection.fromNanos() && at <= inspection.untilNanos()) {
+                inspection.reader().event(at, simulation.eventCount(), event);
+            }
+        };
         openAt(0);
     }
 
@@ -35,6 +38,11 @@ public final class TraceReading {
         openAt(atNanos);
         boolean between = !open && inspection.fromNanos() < latestNanos;
         return between ? inspection.fromNanos() : latestNanos;
+    }
+
+    /** The run goes on without stops, as it does behind its horizon: the stretch may lie there. */
+    public void follow() {
+        openAt(Long.MAX_VALUE);
     }
 
     /** Nothing more is read: what follows is no part of the stretch. */

@@ -7,7 +7,7 @@ import io.biplane.kernel.trace.TraceEvent;
  * the run's zero.
  *
  * @param fromNanos from here on every event is told; later than {@code untilNanos}: none is
- * @param untilNanos the run ends here, or at its horizon
+ * @param untilNanos the run ends here; behind its horizon it does not, but no more is told
  * @param reader is told
  */
 public record Inspection(long fromNanos, long untilNanos, Reader reader) {

@@ -278,6 +278,7 @@ final class VariantRun implements AutoCloseable {
         if (!interrupted) {
             stop.attempt(() -> recover(executor, targets));
         }
+        driven.reading.ifPresent(TraceReading::close);
         observer.simulated(scenario);
         recording.history(loads.history().events());
         Optional<Explainer> explainer = recording.isKept()
@@ -469,7 +470,7 @@ final class VariantRun implements AutoCloseable {
 
         /** Nothing more is to come; the result is where it ended. */
         private long end() {
-            reading.ifPresent(TraceReading::close);
+            reading.ifPresent(isCutShort ? TraceReading::close : TraceReading::follow);
             return Math.min(at, simulation().nowNanos() - zero);
         }
     }

@@ -166,7 +166,8 @@ public interface ScenarioEngine {
                     : Optional.of(RunResult.of(header, results));
         }
 
-        private static Throwable origin(Throwable thrown) {
+        /** The same of anything that a run throws: itself, unless it only carries another. */
+        public static Throwable origin(Throwable thrown) {
             boolean isWrapper = thrown instanceof RunCrashed || thrown instanceof RunStopped;
             return isWrapper && thrown.getCause() != null ? origin(thrown.getCause()) : thrown;
         }
