@@ -63,7 +63,12 @@ final class LeaseReasons {
         if (chain.stream().noneMatch(cause -> cause.kind() == Kind.QUORUM)) {
             withoutQuorum(gap).ifPresent(chain::add);
         }
-        unwritten(gap).ifPresent(chain::add);
+        List<LeaseGap> unserved = unserved(gap);
+        Optional<Cause> unwritten = unwritten(gap, unserved);
+        unwritten.ifPresent(chain::add);
+        if (unwritten.isPresent() && chain.stream().noneMatch(cause -> cause.kind() == Kind.STEP)) {
+            chain.addAll(lost(unserved.get(0)));
+        }
         chain.add(takenOver(gap));
         return chain;
     }
@@ -139,15 +144,18 @@ final class LeaseReasons {
      * An epoch lease ends for good, and begins again, with a liveness record: while nobody serves
      * their range, neither can be.
      */
-    private Optional<Cause> unwritten(LeaseGap gap) {
+    private List<LeaseGap> unserved(LeaseGap gap) {
         String records = SimClusters.beside(gap.holder(), LIVENESS);
         if (!gap.kind().equals("epoch") || gap.range().equals(records)) {
-            return Optional.empty();
+            return List.of();
         }
-        List<LeaseGap> unserved = gaps.stream()
+        return gaps.stream()
                 .filter(none -> none.range().equals(records)
                         && none.nanosWithin(gap.fromNanos(), gap.untilNanos()) > 0)
                 .toList();
+    }
+
+    private static Optional<Cause> unwritten(LeaseGap gap, List<LeaseGap> unserved) {
         long nanos = unserved.stream()
                 .mapToLong(none -> none.nanosWithin(gap.fromNanos(), gap.untilNanos()))
                 .sum();
@@ -162,7 +170,7 @@ final class LeaseReasons {
                         + (unserved.size() == 1
                                 ? ""
                                 : " for " + Troubles.seconds(nanos) + " in all")
-                        + ", because nobody could serve " + records
+                        + ", because nobody could serve " + last.range()
                         + (unserved.size() == 1 ? "" : ", the last time") + " from "
                         + Troubles.seconds(last.fromNanos())
                         + (last.next().isPresent()
