@@ -74,8 +74,9 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                 .build()) {
             log.ifPresent(simulation.trace()::onEvent);
             List<Throwable> thrown = new ArrayList<>();
+            Claims own = new Claims();
             try {
-                RunningTest.lead(simulation, claims, () -> body.run().ifPresent(thrown::add));
+                RunningTest.lead(simulation, own, body::run).ifPresent(thrown::add);
             } catch (RuntimeException crash) {
                 thrown.add(0, crash);
             }
@@ -86,6 +87,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
             TrialResult result = thrown.isEmpty()
                     ? TrialResult.held(seed)
                     : TrialResult.thrown(test, seed, Optional.empty(), thrown.get(0));
+            claims.addAll(own, result.skipped().isEmpty());
             return new Ended(result, simulation.eventCount(), draws.recorded());
         }
     }

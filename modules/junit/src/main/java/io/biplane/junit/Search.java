@@ -156,15 +156,15 @@ final class Search {
         TestBody body = new TestBody(context);
         ExecutorService threads =
                 Executors.newFixedThreadPool(plan.folders().jobs(), Search::thread);
+        Map<Long, Future<Optional<TrialResult>>> pending = new LinkedHashMap<>();
         try {
-            List<Future<Optional<TrialResult>>> pending = new ArrayList<>();
             LongStream.concat(
                             kept.stream().mapToLong(seed -> seed),
                             LongStream.rangeClosed(1, plan.seeds()))
                     .distinct()
-                    .forEach(seed -> pending.add(threads.submit(() -> result(seed, body))));
+                    .forEach(seed -> pending.put(seed, threads.submit(() -> result(seed, body))));
             List<TrialResult> results = new ArrayList<>();
-            for (Future<Optional<TrialResult>> one : pending) {
+            for (Future<Optional<TrialResult>> one : pending.values()) {
                 Optional<TrialResult> result = one.get();
                 result.ifPresent(results::add);
                 result.filter(own -> own.isBroken() && kept.contains(own.seed()))
@@ -181,7 +181,13 @@ final class Search {
             throw (RuntimeException) ended.getCause();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("stopped while seeds ran", stopped);
+            String running = pending.keySet().stream()
+                    .filter(seed -> !pending.get(seed).isDone())
+                    .findFirst()
+                    .map(seed -> "; seed " + seed + " was not over: "
+                            + FailureText.replay(plan.test(), seed))
+                    .orElse("");
+            throw new IllegalStateException("stopped while seeds ran" + running, stopped);
         } finally {
             threads.shutdownNow();
         }

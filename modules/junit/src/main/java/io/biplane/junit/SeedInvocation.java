@@ -95,7 +95,7 @@ record SeedInvocation(
                         "fails as expected, " + plan.knownBug().get().value() + "\n" + text);
             }
             throw new AssertionFailedError(
-                    text + notTheKnownBug(result), result.cause().orElse(null));
+                    text + notTheKnownBug(result) + notKept(), result.cause().orElse(null));
         }
         Attachment.publish(context, folder);
         String replay = FailureText.replay(plan.test(), seed, wanted.part());
@@ -112,6 +112,12 @@ record SeedInvocation(
         result.skipped().ifPresent(assumption -> {
             throw assumption;
         });
+    }
+
+    private String notKept() {
+        return why.isEmpty() || plan.corpus().seeds().contains(wanted.seed())
+                ? ""
+                : "\nThe seed is not kept: " + plan.corpus().file() + " cannot be written.\n";
     }
 
     private String notTheKnownBug(TrialResult failed) {

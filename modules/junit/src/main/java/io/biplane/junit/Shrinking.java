@@ -59,6 +59,9 @@ final class Shrinking {
 
     private int runs;
 
+    /** Why there is no smaller one, if there is none. */
+    private String verdict = "nothing of it can be left out";
+
     /** @param whole the run that failed */
     Shrinking(TestPlan plan, Trial trial, Run whole) {
         this.plan = plan;
@@ -80,14 +83,34 @@ final class Shrinking {
             return Part.WHOLE;
         }
         long seed = whole.result().seed();
-        Part smallest = new Shrinker(
-                        this::failing,
-                        whole.course(),
-                        whole.removable(),
-                        () -> runs >= limit.runs() || limit.isOver().getAsBoolean())
-                .shrink(known(seed));
+        BooleanSupplier isOver = () -> runs >= limit.runs() || limit.isOver().getAsBoolean();
+        Part known = known(seed);
+        boolean needsSteps = known.steps().filter(steps -> !steps.isEmpty()).isPresent();
+        if (!needsSteps && !isOver.getAsBoolean() && failsWithoutSteps()) {
+            verdict = "nothing is left out: the test fails there without any step too, so it waits"
+                    + " for what they do, or does not depend on them";
+            plan.corpus().keepOnly(seed, "");
+            return Part.WHOLE;
+        }
+        Part smallest = new Shrinker(this::failing, whole.course(), whole.removable(), isOver)
+                .shrink(known);
+        if (isOver.getAsBoolean()) {
+            verdict = "nothing smaller was found before the budget, or biplane.shrink, was used up";
+        }
         plan.corpus().keepOnly(seed, smallest.toString());
         return smallest;
+    }
+
+    /**
+     * A test that waits for the effect of its fault fails at the same line without that fault, and
+     * would go on to when the bug is mended.
+     */
+    private boolean failsWithoutSteps() {
+        boolean isOfTest =
+                whole.result().cause().filter(one -> !(one instanceof RunCrashed)).isPresent();
+        return isOfTest
+                && !whole.course().steps().isEmpty()
+                && failing(Part.WHOLE.withSteps(List.of())).isPresent();
     }
 
     /** What was enough when this seed failed before. */
@@ -120,7 +143,7 @@ final class Shrinking {
         List<String> lines = new ArrayList<>();
         String tried = " (" + counted(runs, "run") + " tried)";
         if (told == whole && runs > 0) {
-            lines.add("nothing of it can be left out" + tried);
+            lines.add(verdict + tried);
         } else if (runs > 0) {
             int steps = whole.course().steps().size();
             int operations = whole.course().operationCount();

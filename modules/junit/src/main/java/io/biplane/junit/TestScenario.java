@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import java.util.stream.Stream;
+import io.biplane.scenario.expect.Coverage;
+import java.util.TreeMap;
+import java.util.Map;
 import io.biplane.junit.instance.TestName;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
@@ -23,8 +27,13 @@ import java.util.stream.Collectors;
  * @param file its text, with what annotations change
  * @param ownClasses its workloads and checkers that are the test's own
  * @param hasStory whether it goes on to a horizon of its own
+ * @param sometimes what has to happen with one seed at least, by variant; the file has it no more
  */
-record TestScenario(ScenarioFile file, List<Class<?>> ownClasses, boolean hasStory) {
+record TestScenario(
+        ScenarioFile file,
+        List<Class<?>> ownClasses,
+        boolean hasStory,
+        Map<String, List<Coverage>> sometimes) {
     /** What a test without a file has. */
     private static final String DEFAULT = """
             scenario: %s
@@ -70,6 +79,10 @@ record TestScenario(ScenarioFile file, List<Class<?>> ownClasses, boolean hasSto
         }
     }
 
+    List<Coverage> sometimes(String variant) {
+        return sometimes.getOrDefault(variant, List.of());
+    }
+
     /** Puts annotations together. */
     static final class Builder {
         private final TestName test;
@@ -103,7 +116,18 @@ record TestScenario(ScenarioFile file, List<Class<?>> ownClasses, boolean hasSto
             }
         }
 
-        void nodes(int count) {
+        void nodes(int count, Optional<Scenario> scenario, Optional<Compare> compare) {
+            Stream.concat(
+                            scenario.stream().flatMap(one -> Arrays.stream(one.set())),
+                            compare.stream().map(one -> one.key() + "="))
+                    .filter(setting -> setting.matches("clusters\\.[^.=]+\\.nodes=.*"))
+                    .findFirst()
+                    .ifPresent(setting -> {
+                        throw TestPlan.refused(
+                                test,
+                                "@Nodes(" + count + ") and " + setting.replaceFirst("=.*", "")
+                                        + " of @Scenario or @Compare contradict: remove one of the two");
+                    });
             overrides = overrides.with(
                     "clusters.*.nodes", String.valueOf(count), "@Nodes(" + count + ")");
         }
@@ -123,7 +147,7 @@ record TestScenario(ScenarioFile file, List<Class<?>> ownClasses, boolean hasSto
 
         private static List<String> quoted(String... values) {
             return java.util.Arrays.stream(values)
-                    .map(value -> '"' + value + '"')
+                    .map(value -> value.matches("[0-9]+|true|false") ? value : '"' + value + '"')
                     .toList();
         }
 
@@ -154,7 +178,15 @@ record TestScenario(ScenarioFile file, List<Class<?>> ownClasses, boolean hasSto
                                 overrides)
                         : ScenarioFile.parse(path, text(), overrides);
                 List<Class<?>> own = OwnClass.require(file);
-                return new TestScenario(isSwarming ? file.swarming() : file, own, !path.isEmpty());
+                Map<String, List<Coverage>> sometimes = new TreeMap<>();
+                if (!path.isEmpty()) {
+                    file.scenarios(file.seed())
+                            .forEach(one -> sometimes.put(
+                                    one.variant().label(), one.expectations().sometimes()));
+                    file = file.withoutSometimes();
+                }
+                return new TestScenario(
+                        isSwarming ? file.swarming() : file, own, !path.isEmpty(), sometimes);
             } catch (InvalidScenario invalid) {
                 throw TestPlan.refused(
                         test,

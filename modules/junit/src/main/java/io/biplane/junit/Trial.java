@@ -1,5 +1,10 @@
 package io.biplane.junit;
 
+import io.biplane.testbed.result.Outcome;
+import io.biplane.scenario.expect.Check;
+import io.biplane.testbed.runner.api.ThresholdResult;
+import io.biplane.testbed.runner.api.RunVerdict;
+import org.opentest4j.TestAbortedException;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.logs.NodesOffConsole;
 import io.biplane.junit.shrink.Course;
@@ -45,6 +50,11 @@ final class Trial {
      * second each for TLS and a password, they have been for long.
      */
     private static final long CONNECTED_NANOS = 1_000_000_000L;
+
+    /** Our choice: longer than a whole cluster takes to come back. */
+    private static final long STARTING_NANOS_MAX = 30_000_000_000L;
+
+    private static final long LOOK_NANOS = 100_000_000L;
 
     static {
         // Once, while other threads wait: SLF4J complains of those that log while it is set up.
@@ -113,26 +123,64 @@ final class Trial {
         RunHeader header = header(file, seed, part);
         folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
         List<VariantResult> results = new ArrayList<>();
+        List<VariantResult> counted = new ArrayList<>();
         Leader leader = new Leader(file, seed, part);
         for (Scenario scenario : header.scenarios()) {
             leader = new Leader(file, seed, part);
+            VariantResult result;
             try {
-                results.add(new BiplaneEngine()
-                        .drive(request(header, folder), scenario, leader, RunObserver.NONE));
+                result = new BiplaneEngine()
+                        .drive(request(header, folder), scenario, leader, RunObserver.NONE);
             } catch (RunCrashed crash) {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
                 return Run.of(TrialResult.crashed(seed, header, told), leader);
             }
-            if (leader.thrown.isPresent()) {
-                RunResult result = RunResult.of(header, results);
-                return Run.of(
-                        TrialResult.thrown(
-                                plan.test(), seed, Optional.of(result), leader.thrown.get()),
-                        leader);
+            claims.addAll(leader.claims, leader.thrown.isEmpty());
+            if (leader.thrown.isEmpty()) {
+                claimBounds(result);
+                counted.add(result);
+            }
+            results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
+            if (leader.thrown.filter(one -> !(one instanceof TestAbortedException)).isPresent()) {
+                RunResult soFar = RunResult.of(header, results);
+                return Run.of(TrialResult.failed(plan.test(), soFar, leader.thrown.get()), leader);
             }
         }
-        return Run.of(TrialResult.of(RunResult.of(header, results)), leader);
+        RunResult all = RunResult.of(header, results);
+        if (all.verdict() == RunVerdict.FAILED) {
+            return Run.of(TrialResult.of(all), leader);
+        }
+        return Run.of(
+                counted.isEmpty()
+                        ? TrialResult.thrown(plan.test(), seed, Optional.of(all), leader.thrown.get())
+                        : TrialResult.of(RunResult.of(header, counted)),
+                leader);
+    }
+
+    /** Of a run that its test has left, that alone is judged which has to hold of any part. */
+    private static VariantResult cutShort(VariantResult result, Scenario scenario) {
+        List<String> safety = scenario.expectations().always().stream()
+                .filter(check -> !check.isBroken())
+                .map(Check::label)
+                .toList();
+        return result.judgedBy(result.findings().checks().stream()
+                .filter(check -> safety.contains(check.name()))
+                .toList());
+    }
+
+    /** A bound that no seed decides has not been tried. */
+    private void claimBounds(VariantResult result) {
+        for (ThresholdResult bound : result.findings().thresholds()) {
+            claims.add(
+                    "there was something to judge '" + bound.threshold().text() + "' by"
+                            + with(result.variant().label()),
+                    bound.outcome() != Outcome.UNKNOWN);
+        }
+    }
+
+    private static String with(String variant) {
+        return variant.isEmpty() ? "" : " with " + variant;
     }
 
     private static void write(Path file, String text) {
@@ -178,6 +226,7 @@ final class Trial {
         private final ScenarioFile file;
         private final long seed;
         private final TestTrace trace;
+        private final Claims claims = new Claims();
         private Course course = Course.NONE;
         private Optional<Throwable> thrown = Optional.empty();
 
@@ -191,6 +240,12 @@ final class Trial {
         public void drive(DrivenRun run) {
             try {
                 lead(run);
+                String variant = run.scenario().variant().label();
+                plan.scenario()
+                        .sometimes(variant)
+                        .forEach(wanted -> claims.add(
+                                wanted.label() + " happened" + with(variant),
+                                run.count(wanted.stateChange()) > 0));
             } finally {
                 course = Course.of(run, trace);
             }
@@ -199,12 +254,12 @@ final class Trial {
         private void lead(DrivenRun run) {
             long from = plan.scenario().hasStory() ? 0 : CONNECTED_NANOS;
             run.runUntil(from);
-            RunningTest.lead(
+            thrown = RunningTest.lead(
                     run,
                     () -> new StepReader("Chaos", file.expanded(seed), seed),
                     claims,
                     trace,
-                    () -> thrown = body.run());
+                    body::run);
             boolean isCutShort = thrown.filter(RunIsOver.class::isInstance).isPresent();
             if (isCutShort) {
                 thrown = Optional.empty();
@@ -214,10 +269,23 @@ final class Trial {
             }
             if (plan.scenario().hasStory()) {
                 run.runUntil(Math.max(run.nowNanos(), run.scenario().horizonNanos()));
-            } else if (run.nowNanos() == from && !isCutShort) {
+            } else if (run.nowNanos() - from <= trace.nanosOfSteps() && !isCutShort) {
                 thrown = Optional.of(new IllegalStateException(
                         "the test lets no time pass, so nothing happened: call run(\"10s\") of an"
                                 + " injected SimClock, or name a @Scenario"));
+            } else if (!isCutShort) {
+                awaitEnds(run);
+            }
+        }
+
+        /** A test may heal as the last thing it does; the nodes then get the time to start. */
+        private void awaitEnds(DrivenRun run) {
+            long latest = run.nowNanos() + STARTING_NANOS_MAX;
+            for (String end : trace.ends()) {
+                while (run.nowNanos() < latest
+                        && run.window(end).filter(one -> one.untilNanos().isEmpty()).isPresent()) {
+                    run.runUntil(run.nowNanos() + LOOK_NANOS);
+                }
             }
         }
     }

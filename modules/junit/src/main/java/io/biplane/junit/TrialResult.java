@@ -1,5 +1,15 @@
 package io.biplane.junit;
 
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.RunVerdict;
+import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.api.CheckResult;
+import io.biplane.scenario.source.SourcePosition;
+import java.util.OptionalLong;
+import java.util.ArrayList;
+import java.util.List;
+import io.biplane.junit.sim.TestMistake;
+import io.biplane.junit.instance.Place;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.TestName;
 import io.biplane.scenario.language.InvalidScenario;
@@ -58,16 +68,10 @@ record TrialResult(
         }
         // All that is thrown inside a simulation comes out of it in the same wrapper.
         Throwable origin = RunCrashed.origin(thrown);
-        String type = origin.getClass().getSimpleName();
-        String place = Arrays.stream(origin.getStackTrace())
-                .filter(frame -> frame.getClassName().startsWith(test.type().getName()))
-                .findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
         return new TrialResult(
                 seed,
                 SwarmRun.Verdict.BROKEN,
-                type + place,
+                origin.getClass().getSimpleName() + Place.of(test.type(), origin),
                 String.valueOf(thrown.getMessage()),
                 result,
                 Optional.of(thrown));
@@ -83,6 +87,45 @@ record TrialResult(
                 run.crash(),
                 crash.result(header),
                 Optional.of(crash));
+    }
+
+    /**
+     * Of a test that failed in the last variant of a run. A check that is broken there is worse, and
+     * may be the reason.
+     */
+    static TrialResult failed(TestName test, RunResult result, Throwable thrown) {
+        long seed = result.header().first().seed();
+        TrialResult own = thrown(test, seed, Optional.empty(), thrown);
+        List<VariantResult> variants = new ArrayList<>(result.variants());
+        VariantResult last = variants.remove(variants.size() - 1);
+        variants.add(last.with(own.asCheck(test, last)));
+        Optional<RunResult> told = Optional.of(RunResult.of(result.header(), variants));
+        String label = last.variant().label();
+        String detail = (label.isEmpty() ? "" : label + ": ") + own.detail;
+        if (last.verdict() != RunVerdict.FAILED) {
+            return new TrialResult(seed, own.verdict, own.kind, detail, told, own.cause);
+        }
+        TrialResult worse = of(RunResult.of(result.header(), List.of(last)));
+        String both = worse.detail + "\nthe test has failed too: " + own.kind + "\n" + detail;
+        return new TrialResult(seed, worse.verdict, worse.kind, both, told, Optional.empty());
+    }
+
+    /** For the report, which would say that all has held. */
+    private CheckResult asCheck(TestName test, VariantResult variant) {
+        SourcePosition position = Place.of(test.type(), origin().orElseThrow()).frames().stream()
+                .findFirst()
+                .map(frame -> new SourcePosition(
+                        String.valueOf(frame.getFileName()), frame.getLineNumber(), 1, ""))
+                .orElse(new SourcePosition(test.toString(), 1, 1, ""));
+        return new CheckResult(
+                "the test",
+                CheckResult.Kind.ALWAYS,
+                Outcome.BROKEN,
+                kind + ": " + detail.strip().replaceAll("\\s+", " "),
+                OptionalLong.of(variant.trace().endedAtNanos()),
+                Optional.empty(),
+                kind,
+                position);
     }
 
     /** The same, told with more. */
@@ -115,7 +158,7 @@ record TrialResult(
     boolean shows(ExpectedToFail bug) {
         return origin().map(thrown -> InvariantViolation.isIn(thrown)
                         || (bug.throwing().isInstance(thrown)
-                                && !(thrown.getCause() instanceof InvalidScenario)))
+                                && !(thrown instanceof TestMistake)))
                 .orElse(true);
     }
 

@@ -26,8 +26,9 @@ class SearchTest {
     /** Which node dies differs from seed to seed. */
     static class Dies {
         @BiplaneTest(seeds = 4)
-        void second_node_lives(Cluster cluster, Chaos chaos) {
+        void second_node_lives(Cluster cluster, Chaos chaos, SimClock clock) {
             chaos.kill("any_node");
+            clock.run("1ms");
             assertThat(cluster.node("n2").isRunning()).isTrue();
         }
     }

@@ -39,7 +39,7 @@ final class FaultCommand implements ConsoleCommand {
     /** Begins a step, or says what is wrong with it. */
     static void begin(LiveRun run, StepReader steps, String typed, Answer answer) {
         try {
-            TimelineStep step = steps.read(typed);
+            TimelineStep step = steps.read(run.simulation().nowNanos() - run.zeroNanos(), typed);
             answer.last(step.id() + remedy(step));
             run.begin(step);
         } catch (InvalidScenario invalid) {

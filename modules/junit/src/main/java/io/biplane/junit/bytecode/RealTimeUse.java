@@ -1,5 +1,6 @@
 package io.biplane.junit.bytecode;
 
+import java.util.regex.Pattern;
 import io.biplane.junit.bytecode.ClassCode.Reference;
 
 import org.junit.jupiter.api.AfterEach;
@@ -39,17 +40,21 @@ public final class RealTimeUse {
             Map.entry("java/util/concurrent/ScheduledThreadPoolExecutor", List.of("<init>")),
             Map.entry("java/util/concurrent/CompletableFuture", List.of("runAsync", "supplyAsync")),
             Map.entry("java/util/Timer", List.of("<init>")),
-            Map.entry("java/time/Instant", List.of("now")),
-            Map.entry("java/time/LocalDate", List.of("now")),
-            Map.entry("java/time/LocalTime", List.of("now")),
-            Map.entry("java/time/LocalDateTime", List.of("now")),
-            Map.entry("java/time/OffsetDateTime", List.of("now")),
-            Map.entry("java/time/ZonedDateTime", List.of("now")),
-            Map.entry("java/time/Clock", List.of("systemUTC", "systemDefaultZone")));
+            Map.entry("java/util/concurrent/locks/LockSupport", List.of("parkNanos", "parkUntil")),
+            Map.entry("java/lang/StrictMath", List.of("random")),
+            Map.entry("java/util/Calendar", List.of("getInstance")),
+            Map.entry("java/util/random/RandomGenerator", List.of("getDefault", "of")),
+            Map.entry("java/time/InstantSource", List.of("system")),
+            Map.entry(
+                    "java/time/Clock",
+                    List.of("system", "systemUTC", "systemDefaultZone", "tickMillis", "tickSeconds", "tickMinutes")));
 
-    /** Constructors that take the real clock when they are given nothing. */
-    private static final Set<String> REAL_WITHOUT_ARGUMENTS =
-            Set.of("java/util/Random", "java/util/Date", "java/security/SecureRandom");
+    /** What takes the real clock, or real chance, unless it is given another. */
+    private static final Pattern REAL_BY_DEFAULT = Pattern.compile(
+            "java/(util/(Random|SplittableRandom|Date|GregorianCalendar)|security/SecureRandom)"
+                    + "\\.<init>\\(\\)V"
+                    + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"
+                    + "|java/time/[\\w/]+\\.now\\((Ljava/time/ZoneId;)?\\).*");
 
     private final ReachedCode code;
 
@@ -123,11 +128,12 @@ public final class RealTimeUse {
         familyOf(type).forEach(one -> Arrays.stream(one.getDeclaredMethods()).forEach(this::add));
     }
 
-    /** A class and those it inherits from, but for {@code Object}. */
+    /** A class and those it inherits from, interfaces too, but for {@code Object}. */
     private static List<Class<?>> familyOf(Class<?> type) {
         List<Class<?>> family = new ArrayList<>();
         for (Class<?> one = type; one != null && one != Object.class; one = one.getSuperclass()) {
             family.add(one);
+            Arrays.stream(one.getInterfaces()).map(RealTimeUse::familyOf).forEach(family::addAll);
         }
         return family;
     }
@@ -135,8 +141,8 @@ public final class RealTimeUse {
     private static boolean isReal(Reference reference) {
         List<String> names = REAL.get(reference.owner());
         if (names == null || reference.method().isEmpty()) {
-            return REAL_WITHOUT_ARGUMENTS.contains(reference.owner())
-                    && reference.method().equals("<init>()V");
+            return reference.owner().startsWith("java/")
+                    && REAL_BY_DEFAULT.matcher(reference.owner() + "." + reference.method()).matches();
         }
         return names.isEmpty() || names.contains(nameOf(reference));
     }

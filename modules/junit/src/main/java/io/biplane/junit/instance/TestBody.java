@@ -1,5 +1,6 @@
 package io.biplane.junit.instance;
 
+import java.lang.reflect.Method;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExecutableInvoker;
@@ -37,16 +38,15 @@ public final class TestBody {
         if (thrown.isEmpty()) {
             attempt(thrown, () -> {
                 for (Object instance : instances) {
-                    call(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN);
+                    methods(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN).forEach(method -> invoker.invoke(method, instance));
                 }
                 invoker.invoke(
                         context.getRequiredTestMethod(), instances.get(instances.size() - 1));
             });
             for (int i = instances.size() - 1; i >= 0; i--) {
                 Object instance = instances.get(i);
-                attempt(
-                        thrown,
-                        () -> call(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP));
+                methods(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
+                        .forEach(method -> attempt(thrown, () -> invoker.invoke(method, instance)));
             }
         }
         return thrown.stream()
@@ -64,10 +64,9 @@ public final class TestBody {
         }
     }
 
-    private void call(
+    private static List<Method> methods(
             Object instance, Class<? extends Annotation> kind, HierarchyTraversalMode order) {
-        AnnotationSupport.findAnnotatedMethods(instance.getClass(), kind, order)
-                .forEach(method -> invoker.invoke(method, instance));
+        return AnnotationSupport.findAnnotatedMethods(instance.getClass(), kind, order);
     }
 
     /** The test's instance last; before it those of the classes around it. */

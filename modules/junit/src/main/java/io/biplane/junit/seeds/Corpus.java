@@ -1,5 +1,7 @@
 package io.biplane.junit.seeds;
 
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import java.util.regex.Pattern;
 import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
@@ -23,14 +25,30 @@ public record Corpus(Path file) {
     /** Two spaces before it: there are none in what kind of failure it was. */
     private static final String ONLY = "  only ";
 
-    /** In the order in which they were found, each once. */
+    /** Empty lines, comments, and what a merge leaves around the seeds of both sides. */
+    private static final Pattern WITHOUT_SEED = Pattern.compile("\\s*(#.*)?|[<=>|]{7}.*");
+
+    /**
+     * In the order in which they were found, each once.
+     *
+     * @throws ExtensionConfigurationException for a line that may be meant as a seed, and is none
+     */
     public List<Long> seeds() {
-        return lines().stream().flatMap(line -> seed(line).stream()).distinct().toList();
+        List<String> lines = lines();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (seed(line).isEmpty() && !WITHOUT_SEED.matcher(line).matches()) {
+                throw new ExtensionConfigurationException(file + ":" + (i + 1) + ": '" + line
+                        + "' is no seed: begin the line with a whole number from 0 on and a space,"
+                        + " or with # for a comment");
+            }
+        }
+        return lines.stream().flatMap(line -> seed(line).stream()).distinct().toList();
     }
 
     private static Optional<Long> seed(String line) {
         String number = line.strip().split("\\s+", 2)[0];
-        return number.matches("-?[0-9]{1,18}")
+        return number.matches("[0-9]{1,18}")
                 ? Optional.of(Long.valueOf(number))
                 : Optional.empty();
     }
@@ -41,11 +59,15 @@ public record Corpus(Path file) {
 
     private List<String> lines() {
         try {
+            // An editor may have put a byte order mark before it, or another encoding into a note.
             return Files.isRegularFile(file)
-                    ? Files.readAllLines(file, StandardCharsets.UTF_8)
+                    ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                            .replaceFirst("^\\uFEFF", "")
+                            .lines()
+                            .toList()
                     : List.of();
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+            throw new UncheckedIOException("cannot read " + file, unreadable);
         }
     }
 

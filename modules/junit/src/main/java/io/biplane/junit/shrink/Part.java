@@ -62,7 +62,8 @@ public record Part(
         operations = new TreeMap<>(operations);
     }
 
-    Part withSteps(List<Step> some) {
+    /** The same with these steps alone. */
+    public Part withSteps(List<Step> some) {
         return new Part(Optional.of(some), operations, untilNanos, isEven);
     }
 

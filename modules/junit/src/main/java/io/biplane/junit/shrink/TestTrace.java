@@ -1,5 +1,6 @@
 package io.biplane.junit.shrink;
 
+import java.util.stream.IntStream;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
@@ -11,6 +12,9 @@ import java.util.Optional;
  * thread that leads it.
  */
 public final class TestTrace {
+    /** What it takes until a step that can begin at once has begun. */
+    public static final long STEP_NANOS = 1_000L;
+
     private final Part part;
     private final List<TimelineStep> begun = new ArrayList<>();
     /** Steps that the test began so far, with those left out: the next has the next number. */
@@ -41,7 +45,17 @@ public final class TestTrace {
      */
     public String nextEnd() {
         endCount++;
-        return "end-" + endCount;
+        return ends().get(endCount - 1);
+    }
+
+    /** The ids of those so far. */
+    public List<String> ends() {
+        return IntStream.rangeClosed(1, endCount).mapToObj(number -> "end-" + number).toList();
+    }
+
+    /** The time that has passed for the test's steps to begin. */
+    public long nanosOfSteps() {
+        return (stepCount + endCount) * STEP_NANOS;
     }
 
     /** The step as it is to be read; empty when it is left out. */

@@ -9,7 +9,7 @@ public interface Chaos {
      * Begins any step that a scenario file can have: {@code slow_disk: { node: n2, sync: 100ms },
      * for: 5s}.
      *
-     * @throws AssertionError with what is wrong with it
+     * @throws TestMistake with what is wrong with it; for a fault behind the scenario's horizon, too
      */
     Fault inject(String step);
 

@@ -11,7 +11,21 @@ public final class Claims {
 
     /** What {@link io.biplane.junit.sim.Expect#sometimes} does. */
     public static void sometimes(boolean condition, String claim) {
-        RunningTest.here().claims().seen.merge(claim, condition, Boolean::logicalOr);
+        RunningTest.here().claims().add(claim, condition);
+    }
+
+    /** Notes whether a claim is true this time. */
+    public void add(String claim, boolean isTrue) {
+        seen.merge(claim, isTrue, Boolean::logicalOr);
+    }
+
+    /**
+     * Takes those of one run.
+     *
+     * @param counts whether the run does; one that is skipped makes nothing true
+     */
+    public void addAll(Claims ofRun, boolean counts) {
+        ofRun.seen.forEach((claim, isTrue) -> add(claim, isTrue && counts));
     }
 
     /** Claims that were asked for and never true, in the order of their texts. */

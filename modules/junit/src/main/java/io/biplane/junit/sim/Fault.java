@@ -5,6 +5,9 @@ public interface Fault {
     /** Whether it is over: healed, or done. */
     boolean isOver();
 
-    /** Ends it: what is cut is joined, what is dead starts. */
+    /**
+     * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew. A node
+     * that has ended itself meanwhile is started by {@link Chaos#healAll}.
+     */
     void heal();
 }

@@ -2,12 +2,18 @@ package io.biplane.junit.sim;
 
 import java.time.Duration;
 
-/** What clients of a load got, of all operations that were due in a stretch of time. */
+/**
+ * What clients of a load got, of all operations that were due in a stretch of time. One that still
+ * waits counts in all times with what it has taken so far.
+ */
 public interface Load {
     /** Operations that were acknowledged. */
     long acknowledged();
 
-    /** Operations that failed, or got no answer. */
+    /**
+     * Operations that failed, or got no answer within the load's timeout. One that still waits is
+     * none yet: an outage shows in {@link #unavailable} first.
+     */
     long errors();
 
     /** 99th percentile of the time from when an operation was due to its answer. */

@@ -19,6 +19,11 @@ final class MainSql implements Sql {
     }
 
     @Override
+    public void transaction(String... statements) {
+        it().transaction(statements);
+    }
+
+    @Override
     public String refusal(String sql) {
         return it().refusal(sql);
     }

@@ -1,5 +1,11 @@
 package io.biplane.junit.sim;
 
+import java.util.EnumSet;
+import java.util.Set;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.junit.shrink.TestTrace;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimNode;
@@ -12,8 +18,9 @@ import java.util.stream.Stream;
 
 /** Steps added to the timeline of the thread's run. */
 final class RunChaos implements Chaos {
-    /** Until a step that can begin at once has begun. */
-    private static final long BEGINNING_NANOS = 1_000L;
+    /** What takes a node out of service, at once or in its own time. */
+    private static final Set<Effect> LEAVING =
+            EnumSet.of(Effect.DRAINS, Effect.DRAINS_AND_ENDS, Effect.ENDS);
 
     @Override
     public Fault inject(String step) {
@@ -22,13 +29,33 @@ final class RunChaos implements Chaos {
         Optional<String> typed = test.trace().typed(id, step);
         if (typed.isEmpty()) {
             read(test, id, step);
-            test.runUntil(test.run().nowNanos() + BEGINNING_NANOS);
+            test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
             return LeftOut.INSTANCE;
         }
         TreeSet<String> down = running();
-        begin(test, test.trace().begins(read(test, id, typed.get())));
+        TimelineStep read = read(test, id, typed.get());
+        refuseWhatNobodyFeels(test, read);
+        begin(test, test.trace().begins(read));
         down.removeAll(running());
-        return down.isEmpty() ? new Lasting(id) : new Down(List.copyOf(down));
+        if (!down.isEmpty()) {
+            return new Down(List.copyOf(down));
+        }
+        return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
+                ? new Drained(id)
+                : new Lasting(id);
+    }
+
+    /** Else a test could find that clients have not noticed. */
+    private static void refuseWhatNobodyFeels(RunningTest test, TimelineStep step) {
+        Scenario scenario = test.run().scenario();
+        if (step.verb().facts().fault()
+                && !scenario.loads().isEmpty()
+                && test.nowNanos() >= scenario.horizonNanos()) {
+            throw new TestMistake("no client would meet '" + step.verb().name()
+                    + "': they have stopped at the scenario's horizon of "
+                    + DurationText.print(scenario.horizonNanos())
+                    + "; make that longer, in the file or by @Scenario(set = \"horizon=…\")");
+        }
     }
 
     @Override
@@ -52,7 +79,7 @@ final class RunChaos implements Chaos {
     }
 
     private static TimelineStep read(RunningTest test, String id, String step) {
-        return RunningTest.read(() -> test.steps().read(id, step));
+        return RunningTest.read(() -> test.steps().read(id, test.nowNanos(), step));
     }
 
     private static void begin(RunningTest test, TimelineStep read) {
@@ -65,7 +92,7 @@ final class RunChaos implements Chaos {
                         read.verb(),
                         read.forNanos(),
                         read.position()));
-        test.runUntil(now + BEGINNING_NANOS);
+        test.runUntil(now + TestTrace.STEP_NANOS);
     }
 
     /** Begins a step that ends others, which has no number of its own among them. */
@@ -105,6 +132,26 @@ final class RunChaos implements Chaos {
             if (!isOver()) {
                 end("heal: " + step);
             }
+        }
+    }
+
+    /** A drain, with or without an end of the process; nothing but a restart takes it back. */
+    private record Drained(String step) implements Fault {
+        @Override
+        public boolean isOver() {
+            return new Lasting(step).isOver();
+        }
+
+        @Override
+        public void heal() {
+            List<String> words = RunningTest.here()
+                    .run()
+                    .window(step)
+                    .map(window -> List.of(window.label().split("[ ,]")))
+                    .orElse(List.of());
+            nodes().filter(node -> words.contains(node.name()))
+                    .filter(node -> !node.isRunning() || node.isDraining())
+                    .forEach(node -> end("restart: " + node.name()));
         }
     }
 

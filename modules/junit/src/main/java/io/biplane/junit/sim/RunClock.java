@@ -21,7 +21,10 @@ final class RunClock implements SimClock {
 
     @Override
     public Await await(BooleanSupplier condition) {
+        Runnable finish = RunningTest.here()
+                .unfinished("await(…) alone waits for nothing: add .within(\"5s\")");
         return duration -> {
+            finish.run();
             RunningTest test = RunningTest.here();
             Duration from = now();
             if (!test.runUntil(condition, RunningTest.nanos(duration), LOOK_NANOS)) {

@@ -66,7 +66,7 @@ final class RunCluster implements Cluster {
                         .anyMatch(cluster -> cluster.config().virtualClusters().stream()
                                 .anyMatch(one -> cluster.fullName(one.name()).equals(name)));
         if (!isKnown) {
-            throw new AssertionError("there is no virtual cluster '" + name + "'");
+            throw new TestMistake("there is no virtual cluster '" + name + "'");
         }
         return new NamedVirtualCluster(name);
     }

@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
 
@@ -22,7 +23,7 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
         return all.stream()
                 .filter(load -> name.isEmpty() || load.load().equals(name.get()))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(
+                .orElseThrow(() -> new TestMistake(
                         all.isEmpty()
                                 ? "the scenario has no load"
                                 : "there is no load '" + name.orElse("") + "'; the scenario has "
@@ -31,12 +32,21 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
                                                 .collect(Collectors.joining(", "))));
     }
 
+    /** An outage that goes on has ended no operation yet. */
+    private Samples withWaiting() {
+        return RunningTest.here().run().loads().samplesWithWaiting(samples().load());
+    }
+
     private Samples.Window window() {
         return new Samples.Window(fromNanos, Long.MAX_VALUE);
     }
 
     private OperationTotal total() {
         return samples().total("", window());
+    }
+
+    private LatencySummary latency() {
+        return withWaiting().total("", window()).response();
     }
 
     @Override
@@ -51,17 +61,17 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public Duration p99() {
-        return Duration.ofNanos(total().response().p99Nanos());
+        return Duration.ofNanos(latency().p99Nanos());
     }
 
     @Override
     public Duration slowest() {
-        return Duration.ofNanos(total().response().maxNanos());
+        return Duration.ofNanos(latency().maxNanos());
     }
 
     @Override
     public Duration unavailable() {
-        return Duration.ofNanos(samples().longestGap("", window()).nanos());
+        return Duration.ofNanos(withWaiting().longestGap("", window()).nanos());
     }
 
     @Override

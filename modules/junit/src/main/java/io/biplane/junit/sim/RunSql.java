@@ -1,5 +1,13 @@
 package io.biplane.junit.sim;
 
+import io.biplane.sql.error.SqlState;
+import io.biplane.kernel.network.Endpoint;
+import io.biplane.kernel.network.Network;
+import io.biplane.testbed.cluster.SimNode;
+import java.util.function.Consumer;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
@@ -14,6 +22,15 @@ record RunSql(String virtualCluster) implements Sql {
     /** Our choice: finer than a statement takes, so that an answer is seen when it is there. */
     private static final long LOOK_NANOS = 100_000L;
 
+    /** Command tags of what is forgotten when its session ends. */
+    private static final Set<String> OF_A_SESSION =
+            Set.of("BEGIN", "COMMIT", "ROLLBACK", "SET", "RESET", "PREPARE");
+
+    /** Sends something to a node. */
+    private interface Request {
+        void send(SimNode node, String address, Consumer<StatementResult> answer);
+    }
+
     @Override
     public List<List<Object>> query(String sql) {
         return Statements.rows(successOf(sql));
@@ -22,6 +39,14 @@ record RunSql(String virtualCluster) implements Sql {
     @Override
     public String execute(String sql) {
         return successOf(sql).commandTag();
+    }
+
+    @Override
+    public void transaction(String... statements) {
+        String sql = String.join("; ", statements);
+        Request request = (node, address, answer) ->
+                node.runTransaction(address, List.of(statements), answer);
+        successOf(sql, run(sql, request));
     }
 
     @Override
@@ -34,24 +59,63 @@ record RunSql(String virtualCluster) implements Sql {
     }
 
     private StatementResult successOf(String sql) {
-        StatementResult result = run(sql);
+        StatementResult result = successOf(sql, run(sql));
+        if (OF_A_SESSION.contains(result.commandTag())) {
+            throw new TestMistake("'" + sql + "' would do nothing, as each call has a session of its"
+                    + " own: use transaction(…), or a Workload for one that goes on during a fault");
+        }
+        return result;
+    }
+
+    private static StatementResult successOf(String sql, StatementResult result) {
         result.error().ifPresent(error -> {
-            throw new AssertionError("'" + sql + "' fails: " + error);
+            String text = "'" + sql + "' fails: " + error;
+            throw error.code().equals(SqlState.SYNTAX_ERROR.code())
+                    ? new TestMistake(text)
+                    : new AssertionError(text);
         });
         return result;
     }
 
     private StatementResult run(String sql) {
+        return run(sql, (node, address, answer) -> node.runSql(address, sql, answer));
+    }
+
+    private StatementResult run(String sql, Request request) {
         RunningTest test = RunningTest.here();
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = cluster.config().virtualized()
                 ? test.run().clusters().within(virtualCluster)
                 : "system";
+        long endNanos = test.nowNanos() + PATIENCE_NANOS;
+        if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LOOK_NANOS)) {
+            throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
+        }
+        SimNode node = gateway(cluster).orElseThrow();
         AtomicReference<StatementResult> answer = new AtomicReference<>();
-        cluster.runSql(address, sql, answer::set);
-        if (!test.runUntil(() -> answer.get() != null, PATIENCE_NANOS, LOOK_NANOS)) {
-            throw new AssertionError("nobody answered within 30s: '" + sql + "'");
+        request.send(node, address, answer::set);
+        if (!test.runUntil(() -> answer.get() != null, endNanos - test.nowNanos(), LOOK_NANOS)) {
+            throw new AssertionError(node.name() + " has not answered within 30s: '" + sql + "'");
         }
         return answer.get();
+    }
+
+    /** The first of those that reach most others; one that drains only if there is no other. */
+    private static Optional<SimNode> gateway(SimCluster cluster) {
+        List<SimNode> awake = cluster.nodes().stream()
+                .filter(node -> node.isReady() && !node.host().cpu().isPaused())
+                .toList();
+        Network network = cluster.simulation().network();
+        return awake.stream()
+                .min(Comparator.comparing(SimNode::isDraining)
+                        .thenComparingLong(node -> awake.stream()
+                                .filter(other -> other != node && isCut(network, node, other))
+                                .count()));
+    }
+
+    private static boolean isCut(Network network, SimNode node, SimNode other) {
+        Endpoint here = network.endpoint(node.name());
+        Endpoint there = network.endpoint(other.name());
+        return network.loss(here, there) == 1 || network.loss(there, here) == 1;
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.TestTrace;
@@ -26,6 +28,10 @@ public final class RunningTest {
     private final Supplier<StepReader> steps;
     private final Claims claims;
     private final TestTrace trace;
+
+    /** A complaint for each wait that was not told how long. */
+    private final List<TestMistake> unfinished = new ArrayList<>();
+
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
     private Optional<RuntimeException> crash = Optional.empty();
@@ -47,48 +53,59 @@ public final class RunningTest {
      * Lets a test lead a run.
      *
      * @param steps makes what reads the words of {@link io.biplane.junit.sim.Chaos}
-     * @param claims of all seeds of the test
+     * @param claims of this run
      * @param trace of this run
-     * @param test must not throw
+     * @param test says what it has thrown
+     * @return that, or what else is wrong with it
      * @throws RuntimeException what the simulation threw meanwhile, whatever the test made of it
      */
-    public static void lead(
+    public static Optional<Throwable> lead(
             DrivenRun run,
             Supplier<StepReader> steps,
             Claims claims,
             TestTrace trace,
-            Runnable test) {
+            Supplier<Optional<Throwable>> test) {
         Simulation simulation = run.clusters().all().get(0).simulation();
-        lead(new RunningTest(Optional.of(run), simulation, steps, claims, trace), test);
+        return lead(new RunningTest(Optional.of(run), simulation, steps, claims, trace), test);
     }
 
     /**
      * Lets a test lead a simulation of its own actors.
      *
-     * @param claims of all seeds of the test
-     * @param test must not throw
+     * @param claims of this run
+     * @param test says what it has thrown
+     * @return that, or what else is wrong with it
      * @throws RuntimeException what the simulation threw meanwhile, whatever the test made of it
      */
-    public static void lead(Simulation simulation, Claims claims, Runnable test) {
+    public static Optional<Throwable> lead(Simulation simulation, Claims claims, Supplier<Optional<Throwable>> test) {
         Supplier<StepReader> none = () -> {
             throw withoutClusters();
         };
-        lead(
+        return lead(
                 new RunningTest(
                         Optional.empty(), simulation, none, claims, new TestTrace(Part.WHOLE)),
                 test);
     }
 
-    private static void lead(RunningTest here, Runnable test) {
+    private static Optional<Throwable> lead(RunningTest here, Supplier<Optional<Throwable>> test) {
         HERE.set(here);
+        Optional<Throwable> failure;
         try {
-            test.run();
+            failure = test.get();
         } finally {
             HERE.remove();
         }
         here.crash.ifPresent(thrown -> {
             throw thrown;
         });
+        return failure.or(() -> here.unfinished.stream().findFirst());
+    }
+
+    /** Fails the test at its end, unless what is returned has run by then. */
+    Runnable unfinished(String complaint) {
+        TestMistake mistake = new TestMistake(complaint);
+        unfinished.add(mistake);
+        return () -> unfinished.remove(mistake);
     }
 
     /**
@@ -195,7 +212,7 @@ public final class RunningTest {
                             .append(problem.remedy()
                                     .map(text -> " (" + text + ")")
                                     .orElse("")));
-            throw new AssertionError(all.toString(), invalid);
+            throw new TestMistake(all.toString(), invalid);
         }
     }
 

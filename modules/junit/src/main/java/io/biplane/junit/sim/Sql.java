@@ -3,8 +3,9 @@ package io.biplane.junit.sim;
 import java.util.List;
 
 /**
- * SQL statements, as {@code root}, each in a session of its own on the first node that serves. Time
- * passes until the answer is there.
+ * SQL statements, as {@code root}, each call in a session of its own, on the first of the nodes that
+ * run and reach most others. Time passes until the answer is there. What would end with its
+ * session, such as {@code BEGIN} or {@code SET}, is refused as a {@link TestMistake}.
  */
 public interface Sql {
     /**
@@ -22,6 +23,14 @@ public interface Sql {
      * @throws AssertionError as {@link #query}
      */
     String execute(String sql);
+
+    /**
+     * Runs statements as one transaction, and commits it.
+     *
+     * @throws AssertionError as {@link #query}, for the first that fails; none has taken effect then,
+     *     unless the error says that nobody knows
+     */
+    void transaction(String... statements);
 
     /**
      * The SQLSTATE with which a statement is refused: {@code 23505}.

@@ -55,6 +55,11 @@ class RealTimeUseTest {
                 public void commonPool() { java.util.concurrent.ForkJoinPool.commonPool(); }
                 public void pool() { new java.util.concurrent.ThreadPoolExecutor(1, 1, 0, null, null); }
                 public void timedPool() { new java.util.concurrent.ScheduledThreadPoolExecutor(1); }
+                public void shuffled() { java.util.Collections.shuffle(java.util.List.of()); }
+                public void splittable() { new java.util.SplittableRandom(); }
+                public void parked() { java.util.concurrent.locks.LockSupport.parkNanos(1); }
+                public void year() { java.time.Year.now(java.time.ZoneOffset.UTC); }
+                public void given() { java.time.Instant.now(null); java.util.Collections.shuffle(null, new java.util.Random(1)); }
             }
             """;
 
@@ -133,14 +138,18 @@ class RealTimeUseTest {
         "daemonPool,      ShopTest.java:29 ForkJoinPool",
         "commonPool,      ShopTest.java:30 ForkJoinPool.commonPool",
         "pool,            ShopTest.java:31 ThreadPoolExecutor",
-        "timedPool,       ShopTest.java:32 ScheduledThreadPoolExecutor"
+        "timedPool,       ShopTest.java:32 ScheduledThreadPoolExecutor",
+        "shuffled,        ShopTest.java:33 Collections.shuffle",
+        "splittable,      ShopTest.java:34 SplittableRandom",
+        "parked,          ShopTest.java:35 LockSupport.parkNanos",
+        "year,            ShopTest.java:36 Year.now"
     })
     void what_is_reached_is_refused_with_its_line(String method, String use) {
         assertThatThrownBy(() -> search(method)).hasMessageContaining(":\n  " + use + "\nUse ");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"faked", "otherImplementation", "otherMethod", "biplane", "library"})
+    @ValueSource(strings = {"faked", "otherImplementation", "otherMethod", "biplane", "library", "given"})
     void what_is_not_reached_or_not_the_projects_passes(String method) {
         assertThatCode(() -> search(method)).doesNotThrowAnyException();
     }

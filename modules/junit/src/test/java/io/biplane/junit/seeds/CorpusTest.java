@@ -1,5 +1,9 @@
 package io.biplane.junit.seeds;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.StandardOpenOption;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -24,12 +28,30 @@ class CorpusTest {
         assertThat(corpus.seeds()).containsExactly(17L, 3L);
     }
 
+    @Test
+    void what_editors_and_merges_leave_costs_no_seed() throws IOException {
+        Corpus corpus = new Corpus(folder.resolve("test.seeds"));
+        Files.writeString(corpus.file(), "\uFEFF5\r\n\n<<<<<<< HEAD\n6\n=======\n7 ");
+        Files.write(corpus.file(), new byte[] {(byte) 0xE9}, StandardOpenOption.APPEND);
+
+        assertThat(corpus.seeds()).containsExactly(5L, 6L, 7L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"17, 18", "20: outage", "seed 19", "-5"})
+    void a_line_that_is_no_seed_is_named(String line) throws IOException {
+        Corpus corpus = new Corpus(folder.resolve("test.seeds"));
+        Files.writeString(corpus.file(), "1\n" + line);
+
+        assertThatThrownBy(corpus::seeds).hasMessageContaining("test.seeds:2: '" + line + "'");
+    }
+
     /** Files of before have one space, none, or lines that people wrote. */
     @Test
     void what_is_enough_for_a_seed_stands_behind_it() throws IOException {
         Corpus corpus = new Corpus(folder.resolve("test.seeds"));
-        Files.writeString(corpus.file(), "17 linearizable(kv)\n# from the night\n-4");
-        assertThat(corpus.seeds()).containsExactly(17L, -4L);
+        Files.writeString(corpus.file(), "17 linearizable(kv)\n# from the night\n4");
+        assertThat(corpus.seeds()).containsExactly(17L, 4L);
         assertThat(corpus.only(17)).isEmpty();
 
         assertThat(corpus.keepOnly(17, "steps=fault-1")).isTrue();
@@ -38,7 +60,7 @@ class CorpusTest {
         assertThat(corpus.only(17)).isEqualTo("steps=fault-2 even");
         assertThat(corpus.file())
                 .hasContent("17 linearizable(kv)  only steps=fault-2 even\n"
-                        + "# from the night\n-4\n");
+                        + "# from the night\n4\n");
         corpus.keepOnly(17, "");
         assertThat(corpus.only(17)).isEmpty();
     }

@@ -445,7 +445,7 @@ public final class Network {
     }
 
     /** Share of packets that is lost from one machine to another, 0 … 1. */
-    double loss(Endpoint from, Endpoint to) {
+    public double loss(Endpoint from, Endpoint to) {
         if (!to.isPowered()) {
             return 1;
         }

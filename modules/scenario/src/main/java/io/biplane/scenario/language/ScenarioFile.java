@@ -198,6 +198,17 @@ public final class ScenarioFile {
         return swarming;
     }
 
+    /** The same for whoever judges {@code sometimes} over many seeds. */
+    public ScenarioFile withoutSometimes() {
+        List<Variants.Of> without = variants.stream()
+                .map(one -> new Variants.Of(one.variant(), SwarmDraw.withoutSometimes(one.tree())))
+                .toList();
+        ScenarioFile changed =
+                new ScenarioFile(file, SwarmDraw.withoutSometimes(tree), seed, without, drawing);
+        changed.notes.addAll(notes);
+        return changed;
+    }
+
     /** The file, or one variant of it, as a seed has it. */
     private Tree drawn(Tree written, long runSeed) {
         return drawing.map(some -> SwarmDraw.change(written, some.of(tree, runSeed)))

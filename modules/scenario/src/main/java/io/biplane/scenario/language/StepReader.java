@@ -22,6 +22,8 @@ public final class StepReader {
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
 
+    private long lastMicros = -1;
+
     /**
      * A reader of steps for one run.
      *
@@ -50,11 +52,12 @@ public final class StepReader {
     /**
      * One step. It is called {@code fault-1} and so on.
      *
+     * @param atNanos when it begins, since the run's zero; no earlier than the one before
      * @param typed {@code kill n2}, or as in a file: {@code isolate: { node: n1 }, for: 10s}
      * @throws InvalidScenario with what is wrong with it
      */
-    public TimelineStep read(String typed) throws InvalidScenario {
-        return read("fault-" + (steps.size() + 1), typed);
+    public TimelineStep read(long atNanos, String typed) throws InvalidScenario {
+        return read("fault-" + (steps.size() + 1), atNanos, typed);
     }
 
     /**
@@ -62,14 +65,17 @@ public final class StepReader {
      *
      * @throws InvalidScenario with what is wrong with it
      */
-    public TimelineStep read(String id, String typed) throws InvalidScenario {
+    public TimelineStep read(String id, long atNanos, String typed) throws InvalidScenario {
         String[] words = typed.strip().split("\\s+", 2);
         String verb = words[0].endsWith(":") ? words[0] : words[0] + ":";
+        String what = words.length > 1 ? words[1] : verb.equals("heal:") ? "all" : "";
         // One after another, so that a later one can heal an earlier one.
-        String step = "  - { at: " + steps.size() + "ms, id: " + id + ", " + verb + " "
-                + (words.length < 2 ? "all" : words[1]) + " }\n";
+        long micros = Math.max(atNanos / 1_000, lastMicros + 1);
+        String step =
+                "  - { at: " + micros + "us, id: " + id + ", " + verb + " " + what + " }\n";
         TimelineStep read = parse(steps, step);
         steps.add(step);
+        lastMicros = micros;
         return read;
     }
 

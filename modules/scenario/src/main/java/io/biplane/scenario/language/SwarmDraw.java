@@ -105,7 +105,7 @@ final class SwarmDraw {
     }
 
     /** A seed need not see what has to happen sometimes; all seeds together have to. */
-    private static Tree withoutSometimes(Tree file) {
+    static Tree withoutSometimes(Tree file) {
         String expect = ScenarioKeys.EXPECT.name();
         return file.at(expect, "sometimes")
                 .flatMap(written -> Overlay.set(

@@ -27,23 +27,32 @@ class StepReaderTest {
     /** Was refused: both steps were read as if they came at the same instant. */
     @Test
     void a_step_heals_an_earlier_one() throws InvalidScenario {
-        assertThat(steps.read("pause: n2").id()).isEqualTo("fault-1");
-        assertThat(steps.read("heal fault-1").verb())
+        assertThat(steps.read(0, "pause: n2").id()).isEqualTo("fault-1");
+        assertThat(steps.read(0, "heal fault-1").verb())
                 .isEqualTo(new Remedy.Heal(Optional.of("fault-1")));
-        assertThat(steps.read("pause n2").id()).isEqualTo("fault-3");
+        assertThat(steps.read(0, "pause n2").id()).isEqualTo("fault-3");
     }
 
     @Test
     void nodes_are_read_by_name_and_role_whatever_befell_them() throws InvalidScenario {
-        steps.read("kill n1");
+        steps.read(0, "kill n1");
         assertThat(steps.targets("[n1, leaseholder(main.kv)]"))
                 .extracting(Object::toString)
                 .containsExactly("n1", "leaseholder(main.kv/1)");
     }
 
     @Test
+    void a_node_can_be_killed_again_when_it_is_back_and_no_sooner() throws InvalidScenario {
+        steps.read(1_000_000_000L, "kill: n1, for: 2s");
+
+        assertThatThrownBy(() -> steps.read(2_500_000_000L, "kill n1"))
+                .hasMessageContaining("cannot kill n1 at 2.5s: it is down since step 'fault-1' at 1s");
+        assertThat(steps.read(4_000_000_000L, "kill n1").id()).isEqualTo("fault-2");
+    }
+
+    @Test
     void a_mistake_names_its_source() {
-        assertThatThrownBy(() -> steps.read("kill n9"))
+        assertThatThrownBy(() -> steps.read(0, "kill n9"))
                 .isInstanceOf(InvalidScenario.class)
                 .hasMessageContaining("typed:")
                 .hasMessageContaining("n9");

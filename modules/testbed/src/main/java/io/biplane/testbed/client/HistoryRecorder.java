@@ -60,6 +60,14 @@ final class HistoryRecorder implements OperationRecorder {
         }
     }
 
+    /** What the clients of a load wait for, and have not given up. */
+    Stream<Pending> waiting(String load) {
+        return clients.values().stream()
+                .filter(client -> client.config().load().name().equals(load))
+                .flatMap(client -> client.waiting().get())
+                .filter(pending -> !pending.isCounted());
+    }
+
     @Override
     public void invoked(ClientConfig client, String node, long atNanos, Pending pending) {
         history.append(invocation(client, node, pending));

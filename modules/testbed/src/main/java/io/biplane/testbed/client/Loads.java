@@ -257,6 +257,23 @@ public final class Loads {
         return loads.values().stream().map(Load::samples).toList();
     }
 
+    /**
+     * The samples of a load that runs, and as unanswered all that is waited for now: it takes at
+     * least so long.
+     */
+    public Samples samplesWithWaiting(String load) {
+        Samples all = load(load).samples().copy();
+        long now = simulation.nowNanos() - zeroNanos;
+        recorder.waiting(load)
+                .forEach(pending -> all.add(
+                        pending.operation().f(),
+                        pending.dueAtNanos(),
+                        pending.firstSentAtNanos(),
+                        now,
+                        Samples.Outcome.UNANSWERED));
+        return all;
+    }
+
     /** What clients asked and were told. */
     public History history() {
         return history;

@@ -242,6 +242,19 @@ public final class SimNode {
     }
 
     /**
+     * Runs statements as {@code root} between {@code BEGIN} and {@code COMMIT}.
+     *
+     * @param result of the first that fails, else of the commit; as for {@link #runSql}
+     */
+    public void runTransaction(
+            String virtualCluster, List<String> statements, Consumer<StatementResult> result) {
+        List<String> all = new ArrayList<>(List.of("BEGIN"));
+        all.addAll(statements);
+        all.add("COMMIT");
+        run(virtualCluster, all, true, result);
+    }
+
+    /**
      * Begins a transaction as {@code root} and runs a statement in it; then the client is never
      * heard of again, and its session stays.
      *

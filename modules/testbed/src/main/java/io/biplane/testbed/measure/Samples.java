@@ -94,6 +94,20 @@ public final class Samples {
         count++;
     }
 
+    /** A copy, to which more can be added. */
+    public Samples copy() {
+        Samples copy = new Samples(virtualCluster, load);
+        copy.operations.addAll(operations);
+        copy.dueAtNanos = dueAtNanos.clone();
+        copy.sentAtNanos = sentAtNanos.clone();
+        copy.doneAtNanos = doneAtNanos.clone();
+        copy.kinds = kinds.clone();
+        copy.count = count;
+        copy.errors = errors.clone();
+        copy.calms = calms;
+        return copy;
+    }
+
     /**
      * Says when nothing was going on, until a step fired. What was due in such a calm and was still
      * under way at its end counts at its end: what befell it is no part of the calm.

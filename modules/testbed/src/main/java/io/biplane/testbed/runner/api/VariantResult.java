@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner.api;
 
+import io.biplane.testbed.result.Outcome;
+import java.util.ArrayList;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.measure.Silences;
@@ -36,6 +38,34 @@ public record VariantResult(
         Findings findings,
         Course course,
         Details details) {
+    /** The same with one more check, which is broken. */
+    public VariantResult with(CheckResult broken) {
+        List<CheckResult> checks = new ArrayList<>(findings.checks());
+        checks.add(broken);
+        return judgedBy(checks);
+    }
+
+    /**
+     * The same, judged by these checks and no bound: of a run that its driver has ended before its
+     * time.
+     */
+    public VariantResult judgedBy(List<CheckResult> checks) {
+        boolean isBroken = checks.stream().anyMatch(check -> check.outcome() == Outcome.BROKEN);
+        return new VariantResult(
+                variant,
+                isBroken ? RunVerdict.FAILED : RunVerdict.INCONCLUSIVE,
+                trace,
+                traffic,
+                new Findings(
+                        checks,
+                        List.of(),
+                        findings.measures(),
+                        List.of("the run was ended before its time; its bounds are not judged"),
+                        findings.steps()),
+                course,
+                details);
+    }
+
     /**
      * The events a variant's run executed.
      *

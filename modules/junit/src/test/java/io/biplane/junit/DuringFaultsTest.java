@@ -1,0 +1,76 @@
+package io.biplane.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.Load;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
+
+import java.time.Duration;
+import java.util.List;
+
+/** What a test is given does what it says while the cluster is not well. */
+class DuringFaultsTest {
+    @BiplaneTest(seeds = 1)
+    void an_outage_is_seen_before_any_operation_has_timed_out(
+            Chaos chaos, SimClock clock, Load load) {
+        chaos.powerOff("[n1, n2, n3]");
+        clock.run("3s");
+
+        assertThat(List.of(load.unavailable(), load.slowest(), load.p99()))
+                .allSatisfy(time ->
+                        assertThat(time).isBetween(Duration.ofMillis(2900), Duration.ofMillis(3100)));
+        assertThat(load.errors()).isZero();
+        chaos.healAll();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void statements_go_past_a_node_that_stands_still_or_is_cut_off(Chaos chaos, Sql sql) {
+        Fault paused = chaos.pause("n1");
+        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+        paused.heal();
+        chaos.isolate("n1");
+        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_statement_waits_for_a_node_to_come_back(Chaos chaos, Sql sql) {
+        chaos.kill("[n1, n2, n3]").heal();
+
+        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_transaction_takes_effect_as_a_whole_or_not_at_all(Sql sql) {
+        sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
+        sql.transaction("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)");
+
+        assertThatThrownBy(
+                        () -> sql.transaction("INSERT INTO t VALUES (3)", "INSERT INTO t VALUES (1)"))
+                .hasMessageContaining("23505");
+        assertThat(sql.query("SELECT k FROM t ORDER BY k")).containsExactly(List.of(1L), List.of(2L));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_fault_that_is_over_can_come_again(Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.inject("kill: n2, for: 200ms");
+        clock.await(() -> cluster.node("n2").isReady()).within("20s");
+        chaos.kill("n2");
+
+        assertThat(cluster.node("n2").isRunning()).isFalse();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_that_was_stopped_starts_when_that_is_healed(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault stopped = chaos.inject("stop: n2");
+        clock.await(stopped::isOver).within("1m");
+        stopped.heal();
+
+        clock.await(() -> cluster.node("n2").isReady()).within("20s");
+    }
+}

@@ -1,0 +1,263 @@
+package io.biplane.junit;
+
+import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
+import io.biplane.kernel.sim.Simulation;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A test is red when it has not shown what it says, and tells each thing that is wrong. */
+class VerdictsTest {
+    private static final String FILE = "now-and-then.yaml";
+
+    @TempDir
+    Path folder;
+
+    private Launched launch(String name, String... settings) {
+        Method method = Arrays.stream(Cases.class.getDeclaredMethods())
+                .filter(one -> one.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return Launched.run(DiscoverySelectors.selectMethod(Cases.class, method), folder, settings);
+    }
+
+    static class Cases {
+        private static void loseWrites(Sql sql, SimClock clock) {
+            sql.execute("DELETE FROM kv");
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void skipped_behind_a_loss(Sql sql, SimClock clock) {
+            loseWrites(sql, clock);
+            assumeTrue(false);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void failed_behind_a_loss(Sql sql, SimClock clock) {
+            loseWrites(sql, clock);
+            fail("slow");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Compare(
+                key = "clusters.*.nodes",
+                values = {"1", "3"})
+        void first_variant_skipped(Cluster cluster) {
+            assumeTrue(cluster.nodes().size() == 3);
+            fail("with three");
+        }
+
+        @BiplaneTest(seeds = 2)
+        void true_where_skipped(Simulation simulation) {
+            simulation.runFor(1);
+            Expect.sometimes(simulation.seed() == 1, "it was hard");
+            assumeTrue(simulation.seed() == 2);
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(value = FILE, set = "expect.sometimes=[snapshot_sent]")
+        @Swarm
+        void never_in_a_swarm() {}
+
+        @BiplaneTest(seeds = 4)
+        @Scenario(FILE)
+        void now_and_then() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(value = FILE, set = "expect={ overall: { kv.span.p99: < 1us } }")
+        void nothing_to_judge() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(FILE)
+        void behind_the_horizon(Chaos chaos, SimClock clock) {
+            clock.run("3s");
+            chaos.kill("n1");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void begun_for_nothing(Sql sql) {
+            sql.execute("BEGIN");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void not_awaited(SimClock clock) {
+            clock.run("1ms");
+            clock.await(() -> false);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void no_time_but_a_step(Chaos chaos) {
+            chaos.kill("n1");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail("rows are lost")
+        void mistyped(Sql sql) {
+            sql.execute("CREAT TABLE t (k INT PRIMARY KEY)");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Nodes(5)
+        @Scenario(set = "clusters.*.nodes=4")
+        void four_or_five() {}
+
+        @BiplaneTest(seeds = 1)
+        void waits_for_its_fault(Cluster cluster, Chaos chaos, SimClock clock) {
+            String old = cluster.node("leaseholder(main.kv)").name();
+            chaos.kill(old);
+            clock.await(() -> cluster.hasLeaseholder("main.kv")
+                            && !cluster.node("leaseholder(main.kv)").name().equals(old))
+                    .within("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void needs_its_fault(Cluster cluster, Chaos chaos) {
+            chaos.kill("n1");
+            assertThat(cluster.node("n1").isRunning()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            skipped_behind_a_loss | no_lost_writes(kv): key
+            failed_behind_a_loss  | no_lost_writes(kv): key
+            failed_behind_a_loss  | the test has failed too: AssertionFailedError at VerdictsTest.java
+            first_variant_skipped | nodes=3: with three
+            true_where_skipped    | vacuous: with none of 2 seeds it was hard
+            never_in_a_swarm      | vacuous: with none of 1 seeds snapshot_sent happened
+            nothing_to_judge      | vacuous: with none of 1 seeds there was something to judge 'kv.span.p99
+            behind_the_horizon    | no client would meet 'kill': they have stopped at the scenario's horizon of 3s
+            begun_for_nothing     | 'BEGIN' would do nothing
+            not_awaited           | alone waits for nothing
+            no_time_but_a_step    | the test lets no time pass
+            mistyped              | This is not what @ExpectedToFail expects
+            four_or_five          | @Nodes(5) and clusters.*.nodes of @Scenario or @Compare contradict
+            """)
+    void it_is_red_and_says_why(String test, String why) {
+        Launched launched = launch(test, "biplane.shrink", "0");
+
+        assertThat(launched.lines()).last().asString().startsWith("failed ");
+        assertThat(launched.messages()).singleElement().asString().contains(why);
+    }
+
+    @Test
+    void what_a_file_wants_sometimes_need_not_happen_with_each_seed() {
+        assertThat(launch("now_and_then").lines()).containsExactly("successful seeds 1 to 4");
+    }
+
+    @Test
+    void a_test_that_waits_for_its_fault_keeps_it() {
+        assertThat(launch("waits_for_its_fault").messages().get(0))
+                .contains("fails there without any step too", "timeline  kill n")
+                .doesNotContain("biplane.only");
+    }
+
+    @Test
+    void shrinking_that_is_cut_short_says_so_and_the_report_has_the_failure() throws IOException {
+        Files.writeString(folder.resolve("corpus"), "no folder");
+
+        String message = launch("needs_its_fault", "biplane.shrink", "1").messages().get(0);
+
+        assertThat(message).contains("biplane.shrink, was used up", "The seed is not kept: ");
+        Path report = Path.of(message.replaceFirst("(?s).*\nreport  ([^\n]+).*", "$1"));
+        assertThat(report.resolveSibling("junit.xml"))
+                .content()
+                .contains("failures=\"1\"", "Expecting value to be true");
+    }
+
+    /** Each seed fails in a way of its own. */
+    abstract static class Inherited {
+        private static void helper(boolean isWell) {
+            assertThat(isWell).isTrue();
+        }
+
+        @BiplaneTest(seeds = 4)
+        void test(Simulation simulation) {
+            long seed = simulation.seed();
+            helper(seed != 1);
+            helper(seed != 2);
+            assertAll(
+                    () -> assertThat(seed).as("the first of two that are asked together").isNotEqualTo(3),
+                    () -> assertThat(seed).as("the second of two that are asked together").isNotEqualTo(4));
+        }
+    }
+
+    static class Inheriting extends Inherited {}
+
+    @Test
+    void failures_are_told_apart_by_the_line_and_by_who_has_called_it() {
+        assertThat(Launched.run(Inheriting.class, folder).lines())
+                .filteredOn(line -> line.startsWith("failed seed "))
+                .hasSize(4)
+                .first()
+                .asString()
+                .matches(".* at VerdictsTest.java:\\d+ from VerdictsTest.java:\\d+");
+    }
+
+    interface Waiting {
+        @BeforeEach
+        default void before() {
+            System.nanoTime();
+        }
+    }
+
+    static class Prepared implements Waiting {
+        @BiplaneTest
+        void test(Simulation simulation) {}
+    }
+
+    @Test
+    void real_time_is_found_in_what_an_interface_does_before() {
+        assertThat(Launched.run(Prepared.class, folder).messages().get(0))
+                .contains("System.nanoTime");
+    }
+
+    static class Tidy {
+        static final AtomicInteger CALLS = new AtomicInteger();
+
+        @BiplaneTest
+        @Seed(1)
+        void test(Simulation simulation) {
+            simulation.runFor(1);
+            CALLS.set(0);
+        }
+
+        @AfterEach
+        void one() {
+            fail("call " + CALLS.incrementAndGet());
+        }
+
+        @AfterEach
+        void other() {
+            fail("call " + CALLS.incrementAndGet());
+        }
+    }
+
+    @Test
+    void all_that_comes_after_a_test_is_called_though_one_throws() {
+        assertThat(Launched.run(Tidy.class, folder).messages().get(0)).contains("call 1");
+        assertThat(Tidy.CALLS).hasValue(2);
+    }
+}
