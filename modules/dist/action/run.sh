@@ -17,6 +17,9 @@ cd "$GITHUB_WORKSPACE"
 # shellcheck disable=SC2086
 set -- $SCENARIOS
 [ $# -gt 0 ] || die "scenarios: there is none"
+for file in "$@"; do
+    [ -f "$file" ] || die "scenarios: there is no file $file"
+done
 store=${RUNNER_TEMP:-$GITHUB_WORKSPACE}/biplane
 mkdir -p "$store"
 rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
@@ -24,7 +27,10 @@ rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
 known=
 if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     cp "$CORPUS" "$store/swarm-corpus.tsv"
-    known=$(cut -f 1 "$CORPUS" | sort -nu | paste -s -d , -)
+    # A line with draws of other seeds is of a swarm that explores: its seed alone is another run.
+    known=$(awk -F '\t' 'NF > 1 && NF < 4 || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | sort -nu | paste -s -d , -)
+    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 { print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
+        "biplane shrink", $3, "--seed", $1, "--swarm --draws-of", $4 }'
 fi
 
 floors=--gate

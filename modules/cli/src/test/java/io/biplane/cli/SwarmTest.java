@@ -248,12 +248,15 @@ class SwarmTest {
                         .replace("workload: kv", "workload: " + Hasty.class.getName())
                         .replace(", keys: 5", ""));
         Session other = session("b");
-        assertThat(other.run("swarm", file.toString(), "--seeds", "1..2", "--repeat", "2"))
+        assertThat(other.run("swarm", file.toString(), "--seeds", "1..2", "--repeat", "2", "--annotate=github"))
                 .as(other.out() + other.err())
                 .isEqualTo(5);
         assertThat(other.out())
                 .containsPattern("same in another process +0 of 1")
-                .containsPattern("TOOK ANOTHER COURSE there: .*--seed 2 --swarm");
+                .containsPattern("TOOK ANOTHER COURSE there: .*--seed 2 --swarm")
+                .containsPattern("replay  biplane replay .*--seed 2")
+                .containsPattern("::error .*seed 2 took another course");
+        assertThat(files("b").get("junit.xml")).contains("failures=\"1\"", "took another course");
     }
 
     /**

@@ -148,8 +148,10 @@ class ActionTest {
         assertThat(folder.resolve("asked")).as("there is no corpus yet").doesNotExist();
         Files.writeString(
                 action.workspace().resolve("seeds.tsv"),
-                "7\tx\tscenarios/a.yaml\n4\tx\tscenarios/b.yaml\n7\tx\tscenarios/b.yaml\n");
-        run(0, "mode", "replay", "corpus", "seeds.tsv");
+                "7\tx\tscenarios/a.yaml\n4\tx\tscenarios/b.yaml\n7\tx\tscenarios/b.yaml\n"
+                        + "9\tx\tscenarios/a.yaml\t1,2\n\n");
+        assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").log())
+                .contains("biplane shrink scenarios/a.yaml --seed 9 --swarm --draws-of 1,2");
         assertThat(seeds()).isEqualTo("4,7");
         assertThat(asked()).contains("--gate");
         run(0, "corpus", "seeds.tsv");
@@ -187,6 +189,7 @@ class ActionTest {
             {"fail-on", "", "fail-on: '' is not inconclusive, broken or never"},
             {"seeds-min", "0", "seeds-min: '0' is not a number from 1 to 9999"},
             {"scenarios", " ", "scenarios: there is none"},
+            {"scenarios", "nowhere/*.yaml", "scenarios: there is no file nowhere/*.yaml"},
         };
         for (String[] one : wrong) {
             Action.Ended ended = run(0, one[0], one[1]);

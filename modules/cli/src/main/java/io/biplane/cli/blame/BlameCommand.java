@@ -1,5 +1,6 @@
 package io.biplane.cli.blame;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
@@ -131,7 +132,7 @@ public final class BlameCommand implements Callable<Integer> {
 
     /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
     private String named(Failing failing) {
-        List<String> words = new ArrayList<>(List.of(target.toString()));
+        List<String> words = new ArrayList<>(List.of(ShellWord.of(target)));
         if (!Files.isDirectory(target)) {
             words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
             words.addAll(scenarioFlags.again());

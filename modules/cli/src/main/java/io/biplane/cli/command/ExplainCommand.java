@@ -1,5 +1,6 @@
 package io.biplane.cli.command;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.cli.explain.ExplanationJson;
@@ -213,7 +214,7 @@ final class ExplainCommand implements Callable<Integer> {
                             + " biplane replay %3$s --step --from %1$s",
                     at.orElseThrow(),
                     endNanos / 1e9,
-                    folder));
+                    ShellWord.of(folder)));
         }
     }
 

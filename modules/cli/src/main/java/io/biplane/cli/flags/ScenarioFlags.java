@@ -1,5 +1,6 @@
 package io.biplane.cli.flags;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.scenario.language.InvalidScenario;
@@ -219,7 +220,7 @@ public final class ScenarioFlags {
             overrides = overrides.with(
                     setting.substring(0, equals).strip(),
                     setting.substring(equals + 1).strip(),
-                    "--set " + quoted(setting));
+                    "--set " + ShellWord.of(setting));
         }
         if (concurrency.isPresent()) {
             overrides = overrides.with(
@@ -269,7 +270,7 @@ public final class ScenarioFlags {
     /** The flags as they have to be typed again, seed apart. */
     public List<String> again() {
         return given().stream()
-                .map(flag -> flag.get(0) + (flag.size() == 1 ? "" : " " + quoted(flag.get(1))))
+                .map(flag -> flag.get(0) + (flag.size() == 1 ? "" : " " + ShellWord.of(flag.get(1))))
                 .toList();
     }
 
@@ -305,12 +306,5 @@ public final class ScenarioFlags {
 
     private static void add(List<List<String>> given, String flag, Optional<String> value) {
         value.ifPresent(some -> given.add(List.of(flag, some)));
-    }
-
-    /** What a shell would take apart or read otherwise has to be typed in quotes. */
-    private static String quoted(String value) {
-        return value.matches("[A-Za-z0-9_.,:/=%+@-]+")
-                ? value
-                : "'" + value.replace("'", "'\\''") + "'";
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
@@ -38,7 +39,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
                     : ": this is build " + buildId + ", it was recorded by " + line.buildId() + "; "
                             + verb + " it with that one, or ";
             List<String> command = new ArrayList<>(
-                    List.of("biplane", verb, line.file(), "--seed", String.valueOf(line.seed())));
+                    List.of("biplane", verb, ShellWord.of(line.file()), "--seed", String.valueOf(line.seed())));
             command.addAll(line.overrides());
             throw new CommandFailure(
                     ExitCode.DIVERGED,

@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
@@ -90,7 +91,7 @@ final class Shrinking {
         Baseline baseline = smallest.baseline();
         String text = smallest.text();
         String title = baseline.failure() + " with " + smallest.size() + "; was " + baseline.size();
-        String replay = "biplane replay " + result.path() + " --seed "
+        String replay = "biplane replay " + ShellWord.of(result.path()) + " --seed "
                 + baseline.scenario().seed();
         // Written first: whatever happens from here on, the file is there.
         result.write(title, List.of("replay: " + replay, ""), text);

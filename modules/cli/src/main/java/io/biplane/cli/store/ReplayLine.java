@@ -1,5 +1,6 @@
 package io.biplane.cli.store;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -39,7 +40,7 @@ public record ReplayLine(
     private static final String NAME = "replay.txt";
 
     private static final Pattern LINE =
-            Pattern.compile("(biplane replay (\\S+) .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
+            Pattern.compile("(biplane replay (" + ShellWord.PATTERN + ") .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
                     + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*");
 
     public ReplayLine {
@@ -111,7 +112,7 @@ public record ReplayLine(
         return line.matches()
                 ? Optional.of(new ReplayLine(
                         line.group(1),
-                        line.group(2),
+                        ShellWord.read(line.group(2)),
                         Long.parseLong(line.group(3)),
                         line.group(4),
                         parts(line.group(5)).toList(),

@@ -22,28 +22,26 @@ import java.util.function.Function;
  * @param jobOf makes a run's job again
  */
 record Canaries(Workers workers, Function<SwarmRun, Workers.Job> jobOf) {
-    /** One of each kind that the files allow; fewer when nothing held, or all is over. */
+    /**
+     * One in the history of each file that allows it, as each has checks of its own, and one for the
+     * invariants, which all have in common; fewer when nothing held, or all is over.
+     */
     List<CanaryRun> of(Swarm swarm) throws InvalidScenario {
         List<CanaryRun> made = new ArrayList<>();
-        for (Canary canary : Canary.values()) {
-            Optional<SwarmRun> held = swarm.runs().stream()
-                    .filter(run -> run.verdict() == SwarmRun.Verdict.HELD)
-                    .filter(run -> fits(canary, scenario(swarm, run)))
-                    .min(Comparator.comparing(
-                            run -> !Planting.isHistoryChecked(scenario(swarm, run))));
-            if (held.isPresent()) {
-                plant(canary, held.get()).ifPresent(made::add);
+        for (Swarm.File file : swarm.files()) {
+            if (Planting.load(file.header().first()).isPresent()) {
+                plant(Canary.HISTORY, swarm.only(file)).ifPresent(made::add);
             }
         }
+        plant(Canary.INVARIANT, swarm).ifPresent(made::add);
         return made;
     }
 
-    private static Scenario scenario(Swarm swarm, SwarmRun run) {
-        return swarm.file(run).header().first();
-    }
-
-    private static boolean fits(Canary canary, Scenario scenario) {
-        return canary == Canary.INVARIANT || Planting.load(scenario).isPresent();
+    private Optional<CanaryRun> plant(Canary canary, Swarm swarm) throws InvalidScenario {
+        Optional<SwarmRun> held = swarm.runs().stream()
+                .filter(run -> run.verdict() == SwarmRun.Verdict.HELD)
+                .findFirst();
+        return held.isPresent() ? plant(canary, held.get()) : Optional.empty();
     }
 
     private Optional<CanaryRun> plant(Canary canary, SwarmRun held) throws InvalidScenario {

@@ -1,5 +1,6 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.cli.flags.CommandFailure;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -60,8 +61,11 @@ record Corpus(Path path) {
         List<Entry> entries = new ArrayList<>();
         for (String text : Files.readAllLines(path, StandardCharsets.UTF_8)) {
             Matcher line = LINE.matcher(text);
+            if (text.isBlank()) {
+                continue;
+            }
             if (!line.matches()) {
-                throw new IOException(path + " has a line that is no seed, build and file: '" + text
+                throw CommandFailure.usage(path + " has a line that is no seed, build and file: '" + text
                         + "'; remove the line, or the file");
             }
             List<Long> drawsOf = line.group(4) == null

@@ -94,7 +94,7 @@ record FreshProcess(BooleanSupplier interrupted) {
                 Files.isRegularFile(log) ? Files.readString(log, StandardCharsets.UTF_8) : "";
         Matcher stopped = STOPPED.matcher(logged);
         boolean isStopped = stopped.find();
-        if (line.isEmpty() && !isStopped) {
+        if (line.filter(whole -> !whole.isInterrupted()).isEmpty() && !isStopped) {
             throw new IOException("its process ended with " + exitCode
                     + " before the run did; what it said is in output.txt there");
         }

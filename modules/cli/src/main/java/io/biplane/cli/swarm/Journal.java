@@ -1,5 +1,11 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.testbed.files.WholeFile;
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.clustered.message.Json;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -23,9 +29,11 @@ record Journal(Path path) {
         return new Journal(folder.resolve(NAME));
     }
 
-    /** Begins it. */
-    void begin(String id) throws IOException {
-        Files.writeString(path, id + "\n", StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+    /** Begins it, with what an earlier process has made. */
+    void begin(String id, List<SwarmRun> known) throws IOException {
+        StringBuilder text = new StringBuilder(id).append('\n');
+        known.forEach(run -> text.append(Json.write(run)).append('\n'));
+        WholeFile.write(path, text);
     }
 
     /** Adds a run. */
@@ -40,11 +48,17 @@ record Journal(Path path) {
     }
 
     /**
-     * Its runs; a last line that was not written to its end is left out.
+     * Its runs, each once. What it has no result of is made again: a line that is damaged or was
+     * not written to its end, and a run whose budget ended, which may be another now.
      *
      * @param id that it has to have
+     * @param names of the swarm's runs
+     * @param tell takes a word on each damaged line
      */
-    List<SwarmRun> read(String id) throws IOException {
+    List<SwarmRun> read(String id, Set<String> names, Consumer<String> tell) throws IOException {
+        if (!Files.isDirectory(path.getParent())) {
+            throw CommandFailure.usage("--resume: there is no folder " + path.getParent());
+        }
         if (!Files.isRegularFile(path)) {
             throw CommandFailure.usage("--resume: there is no " + path
                     + "; a swarm that came to its end has nothing left to do");
@@ -55,8 +69,16 @@ record Journal(Path path) {
                     + " is a swarm of other files, flags, seeds or another build; start a new one"
                     + " without --resume");
         }
-        return lines.subList(1, lines.size()).stream()
-                .map(line -> Json.read(line, SwarmRun.class))
-                .toList();
+        Map<String, SwarmRun> runs = new LinkedHashMap<>();
+        for (int i = 1; i < lines.size(); i++) {
+            Optional<SwarmRun> read = Json.readIfWhole(lines.get(i), SwarmRun.class)
+                    .filter(run -> names.contains(Orders.name(run.file(), run.seed())));
+            if (read.isEmpty()) {
+                tell.accept(path + ":" + (i + 1) + " is damaged; its run is made again");
+            }
+            read.filter(run -> run.run().isPresent())
+                    .ifPresent(run -> runs.putIfAbsent(Orders.name(run.file(), run.seed()), run));
+        }
+        return List.copyOf(runs.values());
     }
 }

@@ -42,6 +42,11 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         return seeds.get(number / files.size());
     }
 
+    /** Whether a run is the last of so many of its file; each file begins to count at another. */
+    boolean isLastOf(int runs, int number) {
+        return (number / files.size() + number % files.size()) % runs == runs - 1;
+    }
+
     /**
      * What the swarm is; its id is of everything that says what a run comes to.
      *

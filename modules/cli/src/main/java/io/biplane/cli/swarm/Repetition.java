@@ -39,7 +39,7 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
         for (SwarmRun run : runs) {
             int number = numbers.get(Orders.name(run.file(), run.seed()));
             boolean isWhole = run.verdict() == Verdict.HELD || run.verdict() == Verdict.VACUOUS;
-            if (isWhole && number % every == every - 1) {
+            if (isWhole && orders.isLastOf(every, number)) {
                 chosen.put(number, run);
             }
         }

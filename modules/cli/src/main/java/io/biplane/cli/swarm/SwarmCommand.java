@@ -64,6 +64,10 @@ public final class SwarmCommand implements Callable<Integer> {
         if (scenarioFlags.arguments().contains(FLAG)) {
             throw CommandFailure.usage(FLAG + " is what this command does; leave it out");
         }
+        if (scenarioFlags.arguments().contains("--draws-of")) {
+            throw CommandFailure.usage(
+                    "--draws-of is for one run of a swarm: biplane run FILE --seed N --swarm --draws-of …");
+        }
         SeedList seeds = flags.seeds();
         flags.from().ifPresent(from -> scenarioFlags.set(ScenarioKeys.FROM.name(), from));
         scenarioFlags.readWith(seeds.seeds().get(0));

@@ -1,5 +1,7 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.CodeHost;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
@@ -91,7 +93,7 @@ final class SwarmRunner {
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
-            journal.begin(plan.order().id());
+            journal.begin(plan.order().id(), plan.known());
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
@@ -99,10 +101,9 @@ final class SwarmRunner {
                     new SwarmConsole(environment.out(), environment.err(), options());
             console.started(none);
             Cost cost = new Cost();
-            Watch watch = new Watch(none, folder, console, startedAt);
-            Consumer<SwarmRun> settle =
-                    run -> watch.ended(confirmed(none.file(run), run, folder), journal);
-            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, settle);
+            Watch watch = new Watch(confirming(none, plan, folder), journal, console, startedAt);
+            watch.resume(plan);
+            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch::ended);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             boolean isLate = environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
@@ -117,7 +118,9 @@ final class SwarmRunner {
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
-            if (swarm.runs().size() == wanted) {
+            if (code == ExitCode.INTERRUPTED) {
+                tell("go on with --resume " + ShellWord.of(folder.path()));
+            } else if (swarm.runs().size() == wanted) {
                 journal.end();
             }
             return code;
@@ -133,6 +136,12 @@ final class SwarmRunner {
         }
     }
 
+    private Confirming confirming(Swarm asked, Plan plan, RunFolder folder) {
+        FreshProcess process = new FreshProcess(environment.interruption()::isRequested);
+        return new Confirming(
+                asked, plan.order(), changes.arguments(), folder.path(), process, this::tell);
+    }
+
     /** @param isLate whether the budget has ended */
     private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate) {
         List<String> missed =
@@ -141,7 +150,9 @@ final class SwarmRunner {
                 .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
                         && run.confirmation() == SwarmRun.Confirmation.MISSING)
                 .count();
-        if (flags.isGate() && isLate) {
+        if (environment.interruption().isRequested()) {
+            missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted() + " runs");
+        } else if (flags.isGate() && isLate) {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
         } else if (flags.isGate() && unrepeated > 0) {
@@ -167,21 +178,27 @@ final class SwarmRunner {
      *
      * @param first by number, the draws of runs that were broken last time: they are begun first
      * @param known runs that an earlier process has made
+     * @param earlier the folder of that one
      */
     private record Plan(
             Orders orders,
             ToWorker.Order order,
             Map<Integer, List<Long>> first,
-            List<SwarmRun> known) {}
+            List<SwarmRun> known,
+            Optional<Path> earlier) {}
 
     private Plan plan(List<ScenarioFile> files, SeedList seeds, Corpus corpus) throws IOException {
         Orders orders = new Orders(files, seeds.seeds());
         ToWorker.Order order = orders.order(
                 buildId(), changes.arguments(), flags.seedBudgetNanos(), flags.explores());
-        List<SwarmRun> known = flags.resume().isEmpty()
-                ? List.of()
-                : Journal.in(flags.resume().get()).read(order.id());
         Map<String, Integer> numbers = orders.numbers();
+        List<SwarmRun> known = List.of();
+        Optional<Path> earlier = flags.resume();
+        if (earlier.isPresent()) {
+            known = Journal.in(earlier.get()).read(order.id(), numbers.keySet(), this::tell);
+            // A link such as store/current is about to point elsewhere.
+            earlier = Optional.of(earlier.get().toRealPath());
+        }
         Map<Integer, List<Long>> first = new TreeMap<>();
         Set<String> otherBuilds = new TreeSet<>();
         for (Corpus.Entry broken : corpus.read()) {
@@ -198,7 +215,7 @@ final class SwarmRunner {
                             + String.join(", ", otherBuilds)
                             + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
         }
-        return new Plan(orders, order, first, known);
+        return new Plan(orders, order, first, known, earlier);
     }
 
     /** Here, and wherever workers are; the result says who had which. */
@@ -213,17 +230,17 @@ final class SwarmRunner {
         }
         Map<String, Integer> numbers = orders.numbers();
         ClassBudget classBudget = new ClassBudget(flags.classBudget());
-        Consumer<SwarmRun> learn = run -> {
+        Consumer<SwarmRun> note = run -> {
             classBudget.ended(run);
             if (flags.explores()) {
                 generations.ended(numbers.get(Orders.name(run.file(), run.seed())), run);
             }
-            settle.accept(run);
         };
         for (SwarmRun run : plan.known()) {
             leases.end(numbers.get(Orders.name(run.file(), run.seed())));
-            learn.accept(run);
+            note.accept(run);
         }
+        Consumer<SwarmRun> learn = note.andThen(settle);
         AtomicBoolean isBroken = new AtomicBoolean();
         BooleanSupplier isOver = () -> environment.interruption().isRequested()
                 || isBroken.get()
@@ -234,10 +251,12 @@ final class SwarmRunner {
                 plan.order(),
                 number -> orders.job(number, generations.drawsOf(number)),
                 leases);
+        // First: it waits for the thread that warms up, beside which logging cannot be set up.
+        ScenarioEngine engine = cost.of(environment.engine().get());
         try (Visitors visitors = new Visitors(environment.err(), learn, isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
             new Workers(
-                            cost.of(environment.engine().get()),
+engine,
                             isOver,
                             environment.nanos(),
                             flags.seedBudgetNanos())
@@ -332,27 +351,6 @@ final class SwarmRunner {
                         run.drawsOf()));
     }
 
-    private SwarmRun confirmed(Swarm.File file, SwarmRun run, RunFolder folder) {
-        if (run.verdict() != SwarmRun.Verdict.BROKEN) {
-            return run.confirmed(SwarmRun.Confirmation.NOT_NEEDED);
-        }
-        List<String> arguments = new ArrayList<>();
-        arguments.add(run.file());
-        arguments.add("--seed");
-        arguments.add(String.valueOf(run.seed()));
-        arguments.addAll(changes.arguments());
-        arguments.addAll(run.flags());
-        Path own = folder.path().resolve(file.storeOf(run));
-        try {
-            return run.confirmed(new FreshProcess(environment.interruption()::isRequested)
-                    .confirm(run.run().orElseThrow(), arguments, own));
-        } catch (IOException failed) {
-            // What was found is told all the same, on a full disk above all.
-            tell("no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
-            return run.confirmed(SwarmRun.Confirmation.MISSING);
-        }
-    }
-
     private ExitCode end(
             Swarm swarm, List<String> missed, RunFolder folder, SwarmConsole console, String speed)
             throws IOException {
@@ -378,8 +376,7 @@ final class SwarmRunner {
                 .anyMatch(run -> run.ending() == SeedRun.Ending.CRASHED)) {
             return ExitCode.INTERNAL;
         }
-        if (swarm.runs().stream()
-                .anyMatch(run -> run.confirmation() == SwarmRun.Confirmation.DIFFERENT)) {
+        if (!swarm.diverged().isEmpty()) {
             return ExitCode.DIVERGED;
         }
         if (swarm.share(SwarmRun.Verdict.BROKEN).count() > 0) {
@@ -403,26 +400,40 @@ final class SwarmRunner {
 
     /** Keeps, writes down and prints each run that is over. */
     private final class Watch {
-        private final Swarm asked;
-        private final RunFolder folder;
+        private final Confirming confirming;
+        private final Journal journal;
         private final SwarmConsole console;
         private final long startedAtNanos;
         private final List<SwarmRun> runs = new ArrayList<>();
 
-        Watch(Swarm asked, RunFolder folder, SwarmConsole console, long startedAtNanos) {
-            this.asked = asked;
-            this.folder = folder;
+        Watch(Confirming confirming, Journal journal, SwarmConsole console, long startedAtNanos) {
+            this.confirming = confirming;
+            this.journal = journal;
             this.console = console;
             this.startedAtNanos = startedAtNanos;
         }
 
+        /** Takes the runs of an earlier process, which the journal has already. */
+        void resume(Plan plan) throws IOException {
+            for (SwarmRun run : plan.known()) {
+                keep(confirming.of(run, plan.earlier().orElseThrow()), false);
+            }
+        }
+
+        void ended(SwarmRun run) {
+            keep(confirming.of(run), true);
+        }
+
         /** By one thread at a time, whoever made the run. */
-        synchronized void ended(SwarmRun run, Journal journal) {
+        private synchronized void keep(SwarmRun run, boolean isNew) {
+            Swarm asked = confirming.asked();
             runs.add(run);
-            console.ended(asked.file(run), run);
+            console.ended(asked, run);
             try {
-                journal.add(run);
-                SwarmFiles.add(asked.file(run), run, folder.path());
+                if (isNew) {
+                    journal.add(run);
+                }
+                SwarmFiles.add(asked.file(run), run, confirming.folder());
             } catch (IOException unwritable) {
                 throw new UncheckedIOException(unwritable);
             }

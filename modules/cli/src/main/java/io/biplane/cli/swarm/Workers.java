@@ -50,6 +50,28 @@ record Workers(
         RunHeader make() throws InvalidScenario;
     }
 
+    /** Time in which a run could work: not that in which its process was stopped. */
+    private static final class Stopwatch {
+        /** Our choice: a run that works asks many times a second. */
+        private static final long BETWEEN_READINGS_NANOS_MAX = 2_000_000_000L;
+
+        private final LongSupplier nanos;
+        private long readAtNanos;
+        private long spentNanos;
+
+        Stopwatch(LongSupplier nanos) {
+            this.nanos = nanos;
+            this.readAtNanos = nanos.getAsLong();
+        }
+
+        synchronized long read() {
+            long now = nanos.getAsLong();
+            spentNanos += Math.min(now - readAtNanos, BETWEEN_READINGS_NANOS_MAX);
+            readAtNanos = now;
+            return spentNanos;
+        }
+    }
+
     /**
      * Makes the runs that nobody else does, in order as far as there are threads, until all are
      * over.
@@ -95,8 +117,8 @@ record Workers(
         if (isOver.getAsBoolean()) {
             return Optional.empty();
         }
-        long until = nanos.getAsLong() + seedBudgetNanos;
-        BooleanSupplier isStopped = () -> isOver.getAsBoolean() || nanos.getAsLong() > until;
+        Stopwatch spent = new Stopwatch(nanos);
+        BooleanSupplier isStopped = () -> isOver.getAsBoolean() || spent.read() > seedBudgetNanos;
         RunHeader header = job.header().make();
         try {
             RunResult result =

@@ -1,5 +1,6 @@
 package io.biplane.clustered.message;
 
+import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -70,12 +71,21 @@ public final class Json {
         }
     }
 
+    /** The same of a line that may be damaged; empty then. */
+    public static <T extends Record> Optional<T> readIfWhole(String line, Class<T> type) {
+        try {
+            return Optional.ofNullable(read(line, type));
+        } catch (IllegalArgumentException damaged) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Lines of a file to which runs were added one by one, without a last one that was not written
      * to its end, as when the process was killed.
      */
     public static List<String> wholeLines(Path file) throws IOException {
-        String text = Files.readString(file, StandardCharsets.UTF_8);
+        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     }
 

@@ -1,5 +1,8 @@
 package io.biplane.clustered.system;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.io.IOException;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -21,7 +24,7 @@ public final class ClusterSystem {
     public static final class CannotListen extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private CannotListen(HostPort at, RuntimeException cause) {
+        private CannotListen(HostPort at, Exception cause) {
             super(
                     "cannot listen at " + at + ": " + reason(cause) + "; port 0 is any free one",
                     cause);
@@ -55,8 +58,10 @@ public final class ClusterSystem {
         // Before the system's threads all ask for a logger at once, of which SLF4J complains.
         LoggerFactory.getILoggerFactory();
         try {
+            // Akka would find out too, and log a stack trace.
+            new ServerSocket(at.port(), 1, InetAddress.getByName(at.host())).close();
             return ActorSystem.create(guardian, NAME, config);
-        } catch (RuntimeException taken) {
+        } catch (IOException | RuntimeException taken) {
             throw new CannotListen(at, taken);
         }
     }

@@ -41,9 +41,11 @@ final class Spool {
         if (Files.isRegularFile(file)) {
             for (String line : Json.wholeLines(file)) {
                 String[] parts = line.split("\t", PARTS);
-                kept.put(
-                        new Place(parts[0], Integer.parseInt(parts[1])),
-                        Json.read(parts[2], SwarmRun.class));
+                // The run of a damaged line is made again: the coordinator has not heard of it.
+                if (parts.length == PARTS && parts[1].matches("[0-9]{1,9}")) {
+                    Json.readIfWhole(parts[2], SwarmRun.class)
+                            .ifPresent(run -> kept.put(new Place(parts[0], Integer.parseInt(parts[1])), run));
+                }
             }
             rewrite();
         }

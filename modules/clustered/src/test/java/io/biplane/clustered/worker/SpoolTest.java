@@ -61,8 +61,8 @@ class SpoolTest {
     void the_next_process_has_what_the_last_made_and_does_not_make_it_again(@TempDir Path folder)
             throws Exception {
         Path file = work(folder, 0);
-        // Killed while it wrote the next.
-        Files.writeString(file, "o1\t1\t{\"fi", StandardOpenOption.APPEND);
+        // Two lines are damaged, and it was killed while it wrote the next.
+        Files.writeString(file, "o1\no1\t1\t{\no1\t1\t{\"fi", StandardOpenOption.APPEND);
         assertThat(work(folder, 0, 1)).isEqualTo(file);
         assertThat(simulated).containsExactly(0, 1);
 

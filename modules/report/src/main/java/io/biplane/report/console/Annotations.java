@@ -1,5 +1,6 @@
 package io.biplane.report.console;
 
+import java.util.stream.Stream;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -91,11 +92,16 @@ public final class Annotations {
 
     /** The same over all files. */
     public static List<Annotation> of(Swarm swarm) {
-        return swarm.files().stream()
+        Stream<Annotation> diverged = swarm.diverged().stream()
+                .limit(1)
+                .map(run -> new Annotation(
+                        new SourcePosition(run.file(), 1, 1, ""),
+                        "seed " + run.seed() + " took another course in another process"));
+        Stream<Annotation> broken = swarm.files().stream()
                 .flatMap(file -> found(swarm.sweep(file)).stream())
                 .sorted(MOST_RELEVANT_FIRST)
-                .map(Found::counted)
-                .toList();
+                .map(Found::counted);
+        return Stream.concat(diverged, broken).toList();
     }
 
     private static List<Found> found(Sweep sweep) {

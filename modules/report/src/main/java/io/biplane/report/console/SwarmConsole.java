@@ -46,7 +46,7 @@ public final class SwarmConsole {
     }
 
     /** A run is over. */
-    public void ended(Swarm.File file, SwarmRun run) {
+    public void ended(Swarm swarm, SwarmRun run) {
         if (!options.rows() || run.verdict() == SwarmRun.Verdict.HELD) {
             return;
         }
@@ -55,7 +55,7 @@ public final class SwarmConsole {
                 .plain(Rows.format(
                                 "%-8s %s seed %d  %s%s",
                                 word(run.verdict()),
-                                file.header().first().name(),
+                                swarm.nameOf(swarm.file(run)),
                                 run.seed(),
                                 what,
                                 repeated(run))
@@ -96,9 +96,8 @@ public final class SwarmConsole {
         if (swarm.repeated().total() > 0) {
             share("same in another process", swarm.repeated());
         }
-        swarm.runs().stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
-                        && run.confirmation() == SwarmRun.Confirmation.DIFFERENT)
+        swarm.diverged().stream()
+                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN)
                 .forEach(run -> line("    " + options.style().bad("TOOK ANOTHER COURSE there: ")
                         + options.style().plain(swarm.file(run).replayCommand(run))));
         block("FAULTS that took effect");
@@ -197,6 +196,10 @@ public final class SwarmConsole {
             line("  replay  " + options.style().plain(file.replayCommand(runs.get(0))));
             line("  shrink  " + options.style().plain(file.command("shrink", runs.get(0))));
         });
+        if (swarm.failures().isEmpty() && !swarm.diverged().isEmpty()) {
+            SwarmRun run = swarm.diverged().get(0);
+            line("  replay  " + options.style().plain(swarm.file(run).replayCommand(run)));
+        }
     }
 
     private static String word(Enum<?> verdict) {

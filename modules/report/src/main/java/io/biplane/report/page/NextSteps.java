@@ -1,5 +1,6 @@
 package io.biplane.report.page;
 
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.report.picture.ClientOutages;
 import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.result.Outcome;
@@ -81,7 +82,7 @@ final class NextSteps {
 
     private String otherSeed() {
         StringBuilder command =
-                new StringBuilder("biplane run ").append(result.header().file());
+                new StringBuilder("biplane run ").append(ShellWord.of(result.header().file()));
         command.append(" --seed ").append(result.header().first().seed() + 1);
         result.header().overrides().forEach(flag -> command.append(' ').append(flag));
         return command.toString();

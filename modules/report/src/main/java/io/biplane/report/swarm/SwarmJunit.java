@@ -13,7 +13,8 @@ import javax.xml.stream.XMLStreamWriter;
 
 /**
  * {@code junit.xml} as surefire writes it: a suite a scenario file, a case a seed, and one case a
- * floor that was missed. A vacuous run, and one that ran out, is skipped. A failure's message
+ * floor that was missed, or for an interruption. A run that took another course in another process
+ * is a failure too. A vacuous run, and one that ran out, is skipped. A failure's message
  * begins with the command that shows it again.
  */
 final class SwarmJunit {
@@ -40,10 +41,8 @@ final class SwarmJunit {
         line(0);
         xml.writeStartElement("testsuites");
         for (Swarm.File file : swarm.files()) {
-            List<SwarmRun> runs = swarm.runs().stream()
-                    .filter(run -> run.file().equals(file.path()))
-                    .toList();
-            String name = file.header().first().name();
+            List<SwarmRun> runs = swarm.only(file).runs();
+            String name = swarm.nameOf(file);
             suite(name, runs.size(), count(runs, true), count(runs, false));
             for (SwarmRun run : runs) {
                 begin("swarm." + name, "seed " + run.seed());
@@ -67,9 +66,14 @@ final class SwarmJunit {
 
     private static long count(List<SwarmRun> runs, boolean isBroken) {
         return runs.stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.HELD)
-                .filter(run -> (run.verdict() == SwarmRun.Verdict.BROKEN) == isBroken)
+                .filter(run -> hasFailed(run) == isBroken)
+                .filter(run -> isBroken || run.verdict() != SwarmRun.Verdict.HELD)
                 .count();
+    }
+
+    private static boolean hasFailed(SwarmRun run) {
+        return run.verdict() == SwarmRun.Verdict.BROKEN
+                || run.confirmation() == SwarmRun.Confirmation.DIFFERENT;
     }
 
     private void suite(String name, long tests, long failures, long skipped)
@@ -93,15 +97,15 @@ final class SwarmJunit {
     }
 
     private void run(Swarm.File file, SwarmRun run) throws XMLStreamException {
-        if (run.verdict() == SwarmRun.Verdict.HELD) {
+        if (run.verdict() == SwarmRun.Verdict.HELD && !hasFailed(run)) {
             xml.writeEndElement();
             return;
         }
-        if (run.verdict() == SwarmRun.Verdict.BROKEN) {
+        if (hasFailed(run)) {
             mark(
                     "failure",
                     file.replayCommand(run) + ": "
-                            + run.failure().map(Object::toString).orElse(""));
+                            + run.failure().map(Object::toString).orElse("took another course in another process"));
         } else {
             mark("skipped", RunLines.word(run.verdict()).replace('_', ' '));
         }

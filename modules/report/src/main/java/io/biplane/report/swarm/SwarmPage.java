@@ -100,7 +100,7 @@ final class SwarmPage {
         if (run.confirmation() == SwarmRun.Confirmation.MISSING) {
             return String.valueOf(run.seed());
         }
-        String report = swarm.file(run).storeOf(run) + "/latest/report.html";
+        String report = swarm.storeOf(run) + "/latest/report.html";
         return "<a href=\"" + Svg.href(report) + "\">" + run.seed() + "</a>";
     }
 

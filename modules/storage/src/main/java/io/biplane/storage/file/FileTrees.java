@@ -1,5 +1,6 @@
 package io.biplane.storage.file;
 
+import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Deletes folders that hold no store: those of reports, and temporary ones. Nothing is forced to
+ * Copies and deletes folders that hold no store: those of reports, and temporary ones. Nothing is forced to
  * the disk. A link is deleted, never followed.
  */
 public final class FileTrees {
@@ -18,6 +19,18 @@ public final class FileTrees {
     public static void delete(Path folder) throws IOException {
         deleteInside(folder);
         Files.delete(folder);
+    }
+
+    /** Copies a folder to where nothing is yet; a link is copied, never followed. */
+    public static void copy(Path folder, Path to) throws IOException {
+        List<Path> all;
+        try (Stream<Path> walk = Files.walk(folder)) {
+            all = walk.toList();
+        }
+        Files.createDirectories(to.toAbsolutePath().getParent());
+        for (Path path : all) {
+            Files.copy(path, to.resolve(folder.relativize(path)), LinkOption.NOFOLLOW_LINKS);
+        }
     }
 
     /** Deletes all that lies in a folder, which stays. */

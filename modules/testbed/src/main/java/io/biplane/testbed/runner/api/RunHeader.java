@@ -45,7 +45,7 @@ public record RunHeader(
     /** What to type to do something with this file, changed as it was, and a seed. */
     public String command(String verb, long seed) {
         StringBuilder command =
-                new StringBuilder("biplane ").append(verb).append(' ').append(file);
+                new StringBuilder("biplane ").append(verb).append(' ').append(ShellWord.of(file));
         command.append(" --seed ").append(seed);
         overrides.forEach(flag -> command.append(' ').append(flag));
         return command.toString();

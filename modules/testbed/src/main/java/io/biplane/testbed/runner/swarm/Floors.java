@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                             + faults);
                 }
             });
+            for (Swarm.File file : swarm.files()) {
+                missed.addAll(missed(swarm, file));
+            }
             for (Swarm.Sometimes some : swarm.sometimes()) {
                 int count = some.share().count();
                 if (count < sometimes) {
@@ -55,6 +59,36 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             });
             return missed;
         }
+
+        /** What other files have reached does not make up for one that has tried nothing. */
+        private List<String> missed(Swarm swarm, Swarm.File file) {
+            List<String> missed = new ArrayList<>();
+            Swarm own = swarm.only(file);
+            own.faults().forEach((verb, count) -> {
+                if (count == 0 && faults > 0 && swarm.faults().get(verb) >= faults) {
+                    missed.add("faults: " + verb + " took effect with no seed of " + file.path());
+                }
+            });
+            if (sometimes > 0) {
+                neverJudged(own)
+                        .forEach(bound -> missed.add("sometimes: there was nothing to judge '"
+                                + bound + "' by with any seed of " + file.path()));
+            }
+            return missed;
+        }
+
+        private static List<String> neverJudged(Swarm swarm) {
+            Map<String, Boolean> isJudged = new TreeMap<>();
+            swarm.runs().stream()
+                    .flatMap(run -> run.run().stream())
+                    .flatMap(run -> run.variants().stream())
+                    .flatMap(variant -> variant.thresholds().stream())
+                    .forEach(bound -> isJudged.merge(
+                            bound.threshold().text(),
+                            bound.outcome() != Outcome.UNKNOWN,
+                            Boolean::logicalOr));
+            return isJudged.keySet().stream().filter(bound -> !isJudged.get(bound)).toList();
+        }
     }
 
     /** What the swarm fell short of, in words; empty when of nothing. */
@@ -65,12 +99,15 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             missed.add("runs: " + ended + " came to a verdict, " + runs + " have to");
         }
         missed.addAll(reached.missed(swarm));
-        long acknowledged = swarm.runs().stream()
-                .mapToLong(run -> run.reach().acknowledged())
-                .sum();
+        long acknowledged = acknowledged(swarm);
         if (acknowledged < operations) {
             missed.add("operations: " + acknowledged + " were acknowledged, " + operations
                     + " have to be");
+        } else if (operations > 0) {
+            swarm.files().stream()
+                    .filter(file -> acknowledged(swarm.only(file)) == 0)
+                    .forEach(file -> missed.add(
+                            "operations: none was acknowledged with any seed of " + file.path()));
         }
         Share share = served(swarm);
         if (100L * share.count() < (long) served * share.total()) {
@@ -87,6 +124,10 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     .forEach(blind -> missed.add("canary: " + blind.words() + remedy(blind)));
         }
         return missed;
+    }
+
+    private static long acknowledged(Swarm swarm) {
+        return swarm.runs().stream().mapToLong(run -> run.reach().acknowledged()).sum();
     }
 
     private static String remedy(CanaryRun blind) {

@@ -51,11 +51,6 @@ public record Swarm(
             return command("replay", run);
         }
 
-        /** The store in which a broken run is made again, below the swarm's folder. */
-        public String storeOf(SwarmRun run) {
-            return "failures/" + header.first().name() + "-s" + run.seed();
-        }
-
         /** What to type to do something with a run. */
         public String command(String verb, SwarmRun run) {
             return String.join(
@@ -150,6 +145,40 @@ public record Swarm(
                 .filter(file -> file.path().equals(run.file()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** What a file is called: by its name, or by its path where another has the same. */
+    public String nameOf(File file) {
+        return isNamedAlone(file) ? file.header().first().name() : file.path();
+    }
+
+    private boolean isNamedAlone(File file) {
+        String name = file.header().first().name();
+        return files.stream().filter(other -> other.header().first().name().equals(name)).count() == 1;
+    }
+
+    /** The store in which a broken run is made again, below the swarm's folder. */
+    public String storeOf(SwarmRun run) {
+        File file = file(run);
+        return "failures/" + (isNamedAlone(file) ? "" : files.indexOf(file) + 1 + "-")
+                + file.header().first().name() + "-s" + run.seed();
+    }
+
+    /** The same as if that file had been the only one. */
+    public Swarm only(File file) {
+        return new Swarm(
+                List.of(file),
+                seeds,
+                wanted / files.size(),
+                runs.stream().filter(run -> run.file().equals(file.path())).toList(),
+                List.of());
+    }
+
+    /** Runs that took another course in another process. */
+    public List<SwarmRun> diverged() {
+        return runs.stream()
+                .filter(run -> run.confirmation() == SwarmRun.Confirmation.DIFFERENT)
+                .toList();
     }
 
     /** How often each kind of fault that the files have took effect, by verb. */

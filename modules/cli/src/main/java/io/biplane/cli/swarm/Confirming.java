@@ -1,0 +1,76 @@
+package io.biplane.cli.swarm;
+
+import io.biplane.clustered.message.ToWorker;
+import io.biplane.storage.file.FileTrees;
+import io.biplane.testbed.runner.swarm.Swarm;
+import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.runner.swarm.SwarmRun.Confirmation;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Has each broken run of a swarm made again by another process, which leaves its report.
+ *
+ * @param order has the files as they were read
+ * @param arguments of {@code biplane run} that all runs have
+ * @param folder the swarm's
+ * @param tell takes a word on what could not be done
+ */
+record Confirming(
+        Swarm asked,
+        ToWorker.Order order,
+        List<String> arguments,
+        Path folder,
+        FreshProcess process,
+        Consumer<String> tell) {
+    /** The run with what the other process saw. */
+    SwarmRun of(SwarmRun run) {
+        if (run.verdict() != SwarmRun.Verdict.BROKEN) {
+            return run.confirmed(Confirmation.NOT_NEEDED);
+        }
+        List<String> all =
+                new ArrayList<>(List.of(run.file(), "--seed", String.valueOf(run.seed())));
+        all.addAll(arguments);
+        all.addAll(run.flags());
+        Path own = folder.resolve(asked.storeOf(run));
+        try {
+            refuseChanged(run, own);
+            Confirmation seen = process.confirm(run.run().orElseThrow(), all, own);
+            if (seen == Confirmation.DIFFERENT) {
+                refuseChanged(run, own);
+            }
+            return run.confirmed(seen);
+        } catch (IOException failed) {
+            // What was found is told all the same, on a full disk above all.
+            tell.accept("no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
+            return run.confirmed(Confirmation.MISSING);
+        }
+    }
+
+    /** The same of a run of an earlier process; if that has confirmed it, its report is taken. */
+    SwarmRun of(SwarmRun run, Path earlier) throws IOException {
+        Path report = earlier.resolve(asked.storeOf(run));
+        if (run.confirmation() == Confirmation.MISSING || !Files.isDirectory(report)) {
+            return of(run);
+        }
+        FileTrees.copy(report, folder.resolve(asked.storeOf(run)));
+        return run;
+    }
+
+    /** Another text makes another run, which is no fault of the simulator. */
+    private void refuseChanged(SwarmRun run, Path own) throws IOException {
+        String read = order.files().get(asked.files().indexOf(asked.file(run))).text();
+        Path file = Path.of(run.file());
+        if (!Files.isRegularFile(file) || !Files.readString(file, StandardCharsets.UTF_8).equals(read)) {
+            Files.createDirectories(own);
+            Files.writeString(own.resolve(file.getFileName()), read, StandardCharsets.UTF_8);
+            throw new IOException(file + " has changed since the swarm read it; it lies there as it was");
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.biplane.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.testbed.runner.api.ScenarioEngine;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/** A swarm of several files, and one around which something goes wrong, says what is so. */
+class SwarmMishapsTest {
+    private static final String TINY = """
+            scenario: tiny
+            horizon: 1s
+            clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+            load: { kv: { workload: kv, clients: 1, rate: 20/s, keys: 5, read_percent: 50 } }
+            timeline: [{ at: 300ms, id: still, pause: n1, for: 50ms }]
+            warmup: 0s
+            expect: { always: [no_lost_writes(kv)], overall: { kv.p99: < 5s } }
+            """;
+
+    private static final String BROKEN = TINY.replace("< 5s", "< 1us");
+
+    @TempDir
+    private Path folder;
+
+    private String file(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+
+    private Path current() {
+        return folder.resolve("store/current");
+    }
+
+    /** @param beforeRun is given the seed */
+    private Session session(Session session, LongConsumer beforeRun) {
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        return session.with("BIPLANE_OUT", folder.resolve("store").toString())
+                .with((request, observer) -> {
+                    beforeRun.accept(request.header().first().seed());
+                    return real.run(request, observer);
+                });
+    }
+
+    private String told(Session session, int code, String... more) {
+        List<String> arguments = new ArrayList<>(List.of("swarm", "--jobs=1"));
+        arguments.addAll(List.of(more));
+        int ended = session.run(arguments.toArray(String[]::new));
+        assertThat(ended).as(session.out() + session.err()).isEqualTo(code);
+        return session.out() + session.err();
+    }
+
+    private String told(int code, String... more) {
+        return told(session(new Session(), seed -> {}), code, more);
+    }
+
+    private Session interruptedAt(long atSeed) {
+        Session session = new Session();
+        return session(session, seed -> {
+            if (seed == atSeed) {
+                session.interruption().signal();
+            }
+        });
+    }
+
+    @Test
+    void no_file_makes_up_for_what_another_has_not_tried() throws IOException {
+        String good = file("good.yaml", TINY);
+        String idle = file("idle.yaml", TINY.replace("at: 300ms", "when: dead(n1)"));
+        String blind = file("blind.yaml", TINY.replace("no_lost_writes(kv)", "raft_safety"));
+        String unjudged = file("unjudged.yaml", TINY.replace("kv.p99", "kv.span.p99"));
+
+        assertThat(told(3, good, idle, blind, unjudged, "--seeds=1", "--gate", "--repeat=0")
+                        .replaceAll("(?s).*NOT TRIED ENOUGH", ""))
+                .contains("pause took effect with no seed of " + idle)
+                .contains(blind + " with seed 1: found by nothing")
+                .contains("nothing to judge 'kv.span.p99 < 5s' by with any seed of " + unjudged)
+                .doesNotContain(good);
+    }
+
+    @Test
+    @Tag("slow")
+    void runs_of_each_file_are_made_again() throws IOException {
+        told(0, file("one.yaml", TINY), file("two.yaml", TINY), "--seeds=1..2", "--repeat=2");
+
+        assertThat(Files.readAllLines(current().resolve("results.jsonl")))
+                .filteredOn(line -> line.contains("\"same\""))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("one.yaml"),
+                        line -> assertThat(line).contains("two.yaml"));
+    }
+
+    /** The files change while it runs, so that no other process is started. */
+    @Test
+    void files_of_one_name_are_told_apart_and_one_that_has_changed_is_no_divergence()
+            throws IOException {
+        String one = file("my own/bad.yaml", BROKEN);
+        String other = file("other/bad.yaml", BROKEN);
+        Session editing = session(new Session(), seed -> {
+            try {
+                Files.writeString(Path.of(one), TINY);
+                Files.deleteIfExists(Path.of(other));
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
+            }
+        });
+
+        assertThat(told(editing, 1, one, other, "--seeds=1"))
+                .contains("broken   " + other + " seed 1", one + " has changed since")
+                .contains("biplane replay '" + one + "' --seed 1");
+        assertThat(current().resolve("failures/1-bad-s1/bad.yaml")).hasContent(BROKEN);
+        assertThat(current().resolve("failures/2-bad-s1/bad.yaml")).hasContent(BROKEN);
+        assertThat(current().resolve("junit.xml")).content().contains("swarm " + other);
+    }
+
+    @Test
+    void the_run_of_a_file_whose_name_needs_quotes_is_made_again() throws IOException {
+        String file = file("it's mine.yaml", TINY);
+        Session session = session(new Session(), seed -> {});
+
+        assertThat(session.run("run", file, "--seed=1", "-q")).isZero();
+        assertThat(session.run("explain", current().toString())).isZero();
+        assertThat(session.out()).contains("it'\\''s mine.yaml' --seed 1");
+        assertThat(session.err()).contains("running " + file + " with seed 1 again");
+    }
+
+    @Test
+    void an_interrupted_swarm_is_not_green_and_a_damaged_journal_costs_one_run() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        assertThat(told(interruptedAt(4), 130, file, "--seeds=1..4")).contains("go on with --resume");
+        assertThat(current().resolve("junit.xml")).content().contains("interrupted: after 3 of 4");
+        Path journal = current().resolve("journal.jsonl");
+        List<String> lines = new ArrayList<>(Files.readAllLines(journal));
+        lines.set(2, lines.get(2).substring(0, 40));
+        lines.add(lines.get(1));
+        Files.write(journal, lines);
+        List<Long> made = new ArrayList<>();
+
+        assertThat(told(session(new Session(), made::add), 0, file, "--seeds=1..4", "--resume=" + current()))
+                .contains("journal.jsonl:3 is damaged", "HELD  4 of 4 runs");
+        assertThat(made).containsExactly(2L, 4L);
+    }
+
+    @Test
+    void a_gate_that_is_interrupted_behind_its_last_run_goes_on() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        Session session = new Session();
+        AtomicLong runs = new AtomicLong();
+        session(session, seed -> {
+            if (runs.incrementAndGet() == 2) {
+                session.interruption().signal();
+            }
+        });
+
+        told(session, 130, file, "--seeds=1", "--gate");
+        told(0, file, "--seeds=1", "--gate", "--resume=" + current());
+    }
+
+    @Test
+    void what_ran_out_is_made_again_with_the_budget_of_the_next_process() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        AtomicLong now = new AtomicLong();
+        Session slow = interruptedAt(2).with(() -> now.addAndGet(1_000_000_000L));
+        assertThat(told(slow, 130, file, "--seeds=1..2", "--seed-budget=3s")).contains("1 ran out");
+
+        assertThat(told(0, file, "--seeds=1..2", "--resume=" + current()))
+                .contains("HELD  2 of 2 runs\n");
+    }
+
+    @Test
+    void a_process_that_has_stood_still_has_not_used_up_a_seeds_budget() throws IOException {
+        AtomicLong now = new AtomicLong();
+        Session stopped = session(new Session().with(now::get), seed -> now.set(60_000_000_000L));
+
+        told(stopped, 0, file("tiny.yaml", TINY), "--seeds=1", "--seed-budget=20s");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_failure_that_was_confirmed_is_not_again_and_keeps_its_report() throws IOException {
+        String file = file("bad.yaml", BROKEN);
+        told(interruptedAt(2), 130, file, "--seeds=1..2");
+        Path report = Path.of("failures/bad-s1/latest/report.html");
+        Files.writeString(current().resolve(report), "of the first process");
+
+        told(interruptedAt(2), 130, file, "--seeds=1..2", "--resume=" + current());
+
+        assertThat(current().resolve(report)).hasContent("of the first process");
+        assertThat(current().resolve("journal.jsonl")).content().hasLineCount(2);
+    }
+}
