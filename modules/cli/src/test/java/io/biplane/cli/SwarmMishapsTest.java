@@ -136,9 +136,11 @@ class SwarmMishapsTest {
     }
 
     @Test
-    void an_interrupted_swarm_is_not_green_and_a_damaged_journal_costs_one_run() throws IOException {
+    void an_interrupted_swarm_is_not_green_and_a_damaged_journal_costs_one_run()
+            throws IOException {
         String file = file("tiny.yaml", TINY);
-        assertThat(told(interruptedAt(4), 130, file, "--seeds=1..4")).contains("go on with --resume");
+        assertThat(told(interruptedAt(4), 130, file, "--seeds=1..4"))
+                .contains("go on with --resume");
         assertThat(current().resolve("junit.xml")).content().contains("interrupted: after 3 of 4");
         Path journal = current().resolve("journal.jsonl");
         List<String> lines = new ArrayList<>(Files.readAllLines(journal));
@@ -147,7 +149,12 @@ class SwarmMishapsTest {
         Files.write(journal, lines);
         List<Long> made = new ArrayList<>();
 
-        assertThat(told(session(new Session(), made::add), 0, file, "--seeds=1..4", "--resume=" + current()))
+        assertThat(told(
+                        session(new Session(), made::add),
+                        0,
+                        file,
+                        "--seeds=1..4",
+                        "--resume=" + current()))
                 .contains("journal.jsonl:3 is damaged", "HELD  4 of 4 runs");
         assertThat(made).containsExactly(2L, 4L);
     }

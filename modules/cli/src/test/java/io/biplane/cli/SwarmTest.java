@@ -248,7 +248,14 @@ class SwarmTest {
                         .replace("workload: kv", "workload: " + Hasty.class.getName())
                         .replace(", keys: 5", ""));
         Session other = session("b");
-        assertThat(other.run("swarm", file.toString(), "--seeds", "1..2", "--repeat", "2", "--annotate=github"))
+        assertThat(other.run(
+                        "swarm",
+                        file.toString(),
+                        "--seeds",
+                        "1..2",
+                        "--repeat",
+                        "2",
+                        "--annotate=github"))
                 .as(other.out() + other.err())
                 .isEqualTo(5);
         assertThat(other.out())

@@ -106,8 +106,10 @@ final class Shrinking {
      * would go on to when the bug is mended.
      */
     private boolean failsWithoutSteps() {
-        boolean isOfTest =
-                whole.result().cause().filter(one -> !(one instanceof RunCrashed)).isPresent();
+        boolean isOfTest = whole.result()
+                .cause()
+                .filter(one -> !(one instanceof RunCrashed))
+                .isPresent();
         return isOfTest
                 && !whole.course().steps().isEmpty()
                 && failing(Part.WHOLE.withSteps(List.of())).isPresent();

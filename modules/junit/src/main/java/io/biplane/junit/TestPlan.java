@@ -160,7 +160,11 @@ record TestPlan(
         }
         TestScenario.Builder scenario = new TestScenario.Builder(name);
         find(context, Scenario.class).ifPresent(scenario::file);
-        find(context, Nodes.class).ifPresent(nodes -> scenario.nodes(nodes.value(), find(context, Scenario.class), find(context, Compare.class)));
+        find(context, Nodes.class)
+                .ifPresent(nodes -> scenario.nodes(
+                        nodes.value(),
+                        find(context, Scenario.class),
+                        find(context, Compare.class)));
         find(context, Compare.class).ifPresent(scenario::compare);
         find(context, Swarm.class).ifPresent(swarm -> scenario.swarming());
         return scenario.build(find(context, Clients.class));

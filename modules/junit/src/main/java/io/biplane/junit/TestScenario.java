@@ -1,10 +1,7 @@
 package io.biplane.junit;
 
-import java.util.stream.Stream;
-import io.biplane.scenario.expect.Coverage;
-import java.util.TreeMap;
-import java.util.Map;
 import io.biplane.junit.instance.TestName;
+import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -18,8 +15,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is simulated for a test.

@@ -1,10 +1,5 @@
 package io.biplane.junit;
 
-import io.biplane.testbed.result.Outcome;
-import io.biplane.scenario.expect.Check;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import org.opentest4j.TestAbortedException;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.logs.NodesOffConsole;
 import io.biplane.junit.shrink.Course;
@@ -15,21 +10,26 @@ import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.RunningTest;
 import io.biplane.junit.threads.SeedThread;
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.driven.DrivenRun;
 import io.biplane.testbed.runner.driven.Driver;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
+import org.opentest4j.TestAbortedException;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
@@ -142,7 +142,9 @@ final class Trial {
                 counted.add(result);
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
-            if (leader.thrown.filter(one -> !(one instanceof TestAbortedException)).isPresent()) {
+            if (leader.thrown
+                    .filter(one -> !(one instanceof TestAbortedException))
+                    .isPresent()) {
                 RunResult soFar = RunResult.of(header, results);
                 return Run.of(TrialResult.failed(plan.test(), soFar, leader.thrown.get()), leader);
             }
@@ -153,7 +155,8 @@ final class Trial {
         }
         return Run.of(
                 counted.isEmpty()
-                        ? TrialResult.thrown(plan.test(), seed, Optional.of(all), leader.thrown.get())
+                        ? TrialResult.thrown(
+                                plan.test(), seed, Optional.of(all), leader.thrown.get())
                         : TrialResult.of(RunResult.of(header, counted)),
                 leader);
     }
@@ -283,7 +286,9 @@ final class Trial {
             long latest = run.nowNanos() + STARTING_NANOS_MAX;
             for (String end : trace.ends()) {
                 while (run.nowNanos() < latest
-                        && run.window(end).filter(one -> one.untilNanos().isEmpty()).isPresent()) {
+                        && run.window(end)
+                                .filter(one -> one.untilNanos().isEmpty())
+                                .isPresent()) {
                     run.runUntil(run.nowNanos() + LOOK_NANOS);
                 }
             }

@@ -1,29 +1,27 @@
 package io.biplane.junit;
 
-import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.scenario.source.SourcePosition;
-import java.util.OptionalLong;
-import java.util.ArrayList;
-import java.util.List;
-import io.biplane.junit.sim.TestMistake;
-import io.biplane.junit.instance.Place;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestName;
-import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.junit.sim.TestMistake;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
 import org.opentest4j.TestAbortedException;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What one seed of a test came to.
@@ -90,8 +88,8 @@ record TrialResult(
     }
 
     /**
-     * Of a test that failed in the last variant of a run. A check that is broken there is worse, and
-     * may be the reason.
+     * Of a test that failed in the last variant of a run. A check that is broken there is worse,
+     * and may be the reason.
      */
     static TrialResult failed(TestName test, RunResult result, Throwable thrown) {
         long seed = result.header().first().seed();
@@ -157,8 +155,7 @@ record TrialResult(
     /** Whether this failure may be a known bug, rather than a mistake of the test itself. */
     boolean shows(ExpectedToFail bug) {
         return origin().map(thrown -> InvariantViolation.isIn(thrown)
-                        || (bug.throwing().isInstance(thrown)
-                                && !(thrown instanceof TestMistake)))
+                        || (bug.throwing().isInstance(thrown) && !(thrown instanceof TestMistake)))
                 .orElse(true);
     }
 

@@ -22,8 +22,8 @@ class DuringFaultsTest {
         clock.run("3s");
 
         assertThat(List.of(load.unavailable(), load.slowest(), load.p99()))
-                .allSatisfy(time ->
-                        assertThat(time).isBetween(Duration.ofMillis(2900), Duration.ofMillis(3100)));
+                .allSatisfy(time -> assertThat(time)
+                        .isBetween(Duration.ofMillis(2900), Duration.ofMillis(3100)));
         assertThat(load.errors()).isZero();
         chaos.healAll();
     }
@@ -49,10 +49,11 @@ class DuringFaultsTest {
         sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
         sql.transaction("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)");
 
-        assertThatThrownBy(
-                        () -> sql.transaction("INSERT INTO t VALUES (3)", "INSERT INTO t VALUES (1)"))
+        assertThatThrownBy(() ->
+                        sql.transaction("INSERT INTO t VALUES (3)", "INSERT INTO t VALUES (1)"))
                 .hasMessageContaining("23505");
-        assertThat(sql.query("SELECT k FROM t ORDER BY k")).containsExactly(List.of(1L), List.of(2L));
+        assertThat(sql.query("SELECT k FROM t ORDER BY k"))
+                .containsExactly(List.of(1L), List.of(2L));
     }
 
     @BiplaneTest(seeds = 1)

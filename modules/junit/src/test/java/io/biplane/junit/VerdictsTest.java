@@ -1,6 +1,5 @@
 package io.biplane.junit;
 
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -14,6 +13,7 @@ import io.biplane.junit.sim.Sql;
 import io.biplane.kernel.sim.Simulation;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,7 +178,8 @@ class VerdictsTest {
     void shrinking_that_is_cut_short_says_so_and_the_report_has_the_failure() throws IOException {
         Files.writeString(folder.resolve("corpus"), "no folder");
 
-        String message = launch("needs_its_fault", "biplane.shrink", "1").messages().get(0);
+        String message =
+                launch("needs_its_fault", "biplane.shrink", "1").messages().get(0);
 
         assertThat(message).contains("biplane.shrink, was used up", "The seed is not kept: ");
         Path report = Path.of(message.replaceFirst("(?s).*\nreport  ([^\n]+).*", "$1"));
@@ -199,8 +200,12 @@ class VerdictsTest {
             helper(seed != 1);
             helper(seed != 2);
             assertAll(
-                    () -> assertThat(seed).as("the first of two that are asked together").isNotEqualTo(3),
-                    () -> assertThat(seed).as("the second of two that are asked together").isNotEqualTo(4));
+                    () -> assertThat(seed)
+                            .as("the first of two that are asked together")
+                            .isNotEqualTo(3),
+                    () -> assertThat(seed)
+                            .as("the second of two that are asked together")
+                            .isNotEqualTo(4));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.biplane.cli.blame;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
@@ -18,6 +17,7 @@ import io.biplane.report.console.Style;
 import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.testbed.runner.api.ShellWord;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

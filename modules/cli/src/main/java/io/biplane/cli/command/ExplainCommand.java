@@ -1,6 +1,5 @@
 package io.biplane.cli.command;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.cli.explain.ExplanationJson;
@@ -24,6 +23,7 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.cone.Follow;
 

@@ -1,11 +1,11 @@
 package io.biplane.cli.flags;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.own.OwnClass;
 
 import picocli.CommandLine.Option;
@@ -270,7 +270,8 @@ public final class ScenarioFlags {
     /** The flags as they have to be typed again, seed apart. */
     public List<String> again() {
         return given().stream()
-                .map(flag -> flag.get(0) + (flag.size() == 1 ? "" : " " + ShellWord.of(flag.get(1))))
+                .map(flag ->
+                        flag.get(0) + (flag.size() == 1 ? "" : " " + ShellWord.of(flag.get(1))))
                 .toList();
     }
 

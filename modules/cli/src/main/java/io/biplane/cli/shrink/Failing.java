@@ -1,6 +1,5 @@
 package io.biplane.cli.shrink;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
@@ -8,6 +7,7 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,8 +38,12 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
                     ? "; "
                     : ": this is build " + buildId + ", it was recorded by " + line.buildId() + "; "
                             + verb + " it with that one, or ";
-            List<String> command = new ArrayList<>(
-                    List.of("biplane", verb, ShellWord.of(line.file()), "--seed", String.valueOf(line.seed())));
+            List<String> command = new ArrayList<>(List.of(
+                    "biplane",
+                    verb,
+                    ShellWord.of(line.file()),
+                    "--seed",
+                    String.valueOf(line.seed())));
             command.addAll(line.overrides());
             throw new CommandFailure(
                     ExitCode.DIVERGED,

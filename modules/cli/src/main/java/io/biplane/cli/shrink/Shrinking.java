@@ -1,6 +1,5 @@
 package io.biplane.cli.shrink;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
@@ -8,6 +7,7 @@ import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
 

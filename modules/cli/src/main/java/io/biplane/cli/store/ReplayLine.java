@@ -1,11 +1,11 @@
 package io.biplane.cli.store;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
+import io.biplane.testbed.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,9 +39,9 @@ public record ReplayLine(
         List<Long> untilNanos) {
     private static final String NAME = "replay.txt";
 
-    private static final Pattern LINE =
-            Pattern.compile("(biplane replay (" + ShellWord.PATTERN + ") .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
-                    + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*");
+    private static final Pattern LINE = Pattern.compile("(biplane replay (" + ShellWord.PATTERN
+            + ") .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
+            + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*");
 
     public ReplayLine {
         digests = List.copyOf(digests);

@@ -1,7 +1,6 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.Canary;
 import io.biplane.testbed.runner.canary.Planting;
 import io.biplane.testbed.runner.swarm.CanaryRun;
@@ -10,7 +9,6 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,8 +21,8 @@ import java.util.function.Function;
  */
 record Canaries(Workers workers, Function<SwarmRun, Workers.Job> jobOf) {
     /**
-     * One in the history of each file that allows it, as each has checks of its own, and one for the
-     * invariants, which all have in common; fewer when nothing held, or all is over.
+     * One in the history of each file that allows it, as each has checks of its own, and one for
+     * the invariants, which all have in common; fewer when nothing held, or all is over.
      */
     List<CanaryRun> of(Swarm swarm) throws InvalidScenario {
         List<CanaryRun> made = new ArrayList<>();

@@ -48,7 +48,8 @@ record Confirming(
             return run.confirmed(seen);
         } catch (IOException failed) {
             // What was found is told all the same, on a full disk above all.
-            tell.accept("no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
+            tell.accept(
+                    "no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
             return run.confirmed(Confirmation.MISSING);
         }
     }
@@ -67,10 +68,12 @@ record Confirming(
     private void refuseChanged(SwarmRun run, Path own) throws IOException {
         String read = order.files().get(asked.files().indexOf(asked.file(run))).text();
         Path file = Path.of(run.file());
-        if (!Files.isRegularFile(file) || !Files.readString(file, StandardCharsets.UTF_8).equals(read)) {
+        if (!Files.isRegularFile(file)
+                || !Files.readString(file, StandardCharsets.UTF_8).equals(read)) {
             Files.createDirectories(own);
             Files.writeString(own.resolve(file.getFileName()), read, StandardCharsets.UTF_8);
-            throw new IOException(file + " has changed since the swarm read it; it lies there as it was");
+            throw new IOException(
+                    file + " has changed since the swarm read it; it lies there as it was");
         }
     }
 }

@@ -65,8 +65,8 @@ record Corpus(Path path) {
                 continue;
             }
             if (!line.matches()) {
-                throw CommandFailure.usage(path + " has a line that is no seed, build and file: '" + text
-                        + "'; remove the line, or the file");
+                throw CommandFailure.usage(path + " has a line that is no seed, build and file: '"
+                        + text + "'; remove the line, or the file");
             }
             List<Long> drawsOf = line.group(4) == null
                     ? List.of()

@@ -1,13 +1,8 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.testbed.files.WholeFile;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.clustered.message.Json;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.IOException;
@@ -15,7 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The runs of a swarm that are over, in full, one a line behind the swarm's id. Whatever ends the

@@ -1,7 +1,5 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.cli.flags.CodeHost;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
@@ -21,6 +19,8 @@ import io.biplane.report.swarm.SwarmFiles;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -103,7 +103,8 @@ final class SwarmRunner {
             Cost cost = new Cost();
             Watch watch = new Watch(confirming(none, plan, folder), journal, console, startedAt);
             watch.resume(plan);
-            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch::ended);
+            Leases leases =
+                    makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch::ended);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             boolean isLate = environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
@@ -151,7 +152,8 @@ final class SwarmRunner {
                         && run.confirmation() == SwarmRun.Confirmation.MISSING)
                 .count();
         if (environment.interruption().isRequested()) {
-            missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted() + " runs");
+            missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted()
+                    + " runs");
         } else if (flags.isGate() && isLate) {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
@@ -255,11 +257,7 @@ final class SwarmRunner {
         ScenarioEngine engine = cost.of(environment.engine().get());
         try (Visitors visitors = new Visitors(environment.err(), learn, isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
-            new Workers(
-engine,
-                            isOver,
-                            environment.nanos(),
-                            flags.seedBudgetNanos())
+            new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos())
                     .run(
                             number -> job(
                                     orders.file(number),

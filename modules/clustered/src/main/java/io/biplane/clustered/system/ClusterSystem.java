@@ -1,8 +1,5 @@
 package io.biplane.clustered.system;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.io.IOException;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -13,6 +10,9 @@ import com.typesafe.config.ConfigFactory;
 
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 

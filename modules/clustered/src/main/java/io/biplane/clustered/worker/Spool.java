@@ -44,7 +44,8 @@ final class Spool {
                 // The run of a damaged line is made again: the coordinator has not heard of it.
                 if (parts.length == PARTS && parts[1].matches("[0-9]{1,9}")) {
                     Json.readIfWhole(parts[2], SwarmRun.class)
-                            .ifPresent(run -> kept.put(new Place(parts[0], Integer.parseInt(parts[1])), run));
+                            .ifPresent(run ->
+                                    kept.put(new Place(parts[0], Integer.parseInt(parts[1])), run));
                 }
             }
             rewrite();

@@ -1,6 +1,5 @@
 package io.biplane.junit.bytecode;
 
-import java.util.regex.Pattern;
 import io.biplane.junit.bytecode.ClassCode.Reference;
 
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds real time, real threads and real chance in a test: they make it another one each time. What
@@ -47,7 +46,13 @@ public final class RealTimeUse {
             Map.entry("java/time/InstantSource", List.of("system")),
             Map.entry(
                     "java/time/Clock",
-                    List.of("system", "systemUTC", "systemDefaultZone", "tickMillis", "tickSeconds", "tickMinutes")));
+                    List.of(
+                            "system",
+                            "systemUTC",
+                            "systemDefaultZone",
+                            "tickMillis",
+                            "tickSeconds",
+                            "tickMinutes")));
 
     /** What takes the real clock, or real chance, unless it is given another. */
     private static final Pattern REAL_BY_DEFAULT = Pattern.compile(
@@ -142,7 +147,9 @@ public final class RealTimeUse {
         List<String> names = REAL.get(reference.owner());
         if (names == null || reference.method().isEmpty()) {
             return reference.owner().startsWith("java/")
-                    && REAL_BY_DEFAULT.matcher(reference.owner() + "." + reference.method()).matches();
+                    && REAL_BY_DEFAULT
+                            .matcher(reference.owner() + "." + reference.method())
+                            .matches();
         }
         return names.isEmpty() || names.contains(nameOf(reference));
     }

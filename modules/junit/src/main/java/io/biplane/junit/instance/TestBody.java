@@ -1,6 +1,5 @@
 package io.biplane.junit.instance;
 
-import java.lang.reflect.Method;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExecutableInvoker;
@@ -11,6 +10,7 @@ import org.opentest4j.TestAbortedException;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,8 @@ public final class TestBody {
         if (thrown.isEmpty()) {
             attempt(thrown, () -> {
                 for (Object instance : instances) {
-                    methods(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN).forEach(method -> invoker.invoke(method, instance));
+                    methods(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN)
+                            .forEach(method -> invoker.invoke(method, instance));
                 }
                 invoker.invoke(
                         context.getRequiredTestMethod(), instances.get(instances.size() - 1));

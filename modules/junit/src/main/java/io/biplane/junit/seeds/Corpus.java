@@ -1,8 +1,8 @@
 package io.biplane.junit.seeds;
 
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import java.util.regex.Pattern;
 import io.biplane.testbed.files.WholeFile;
+
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Seeds that failed once, a line each: {@code 17 linearizable(kv)}, and behind the word
@@ -48,9 +49,7 @@ public record Corpus(Path file) {
 
     private static Optional<Long> seed(String line) {
         String number = line.strip().split("\\s+", 2)[0];
-        return number.matches("[0-9]{1,18}")
-                ? Optional.of(Long.valueOf(number))
-                : Optional.empty();
+        return number.matches("[0-9]{1,18}") ? Optional.of(Long.valueOf(number)) : Optional.empty();
     }
 
     private static boolean isOf(String line, long seed) {

@@ -1,11 +1,11 @@
 package io.biplane.junit.shrink;
 
-import java.util.stream.IntStream;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What a test did to its run, and whether it looked at what clients got. Made for each run; for the
@@ -50,7 +50,9 @@ public final class TestTrace {
 
     /** The ids of those so far. */
     public List<String> ends() {
-        return IntStream.rangeClosed(1, endCount).mapToObj(number -> "end-" + number).toList();
+        return IntStream.rangeClosed(1, endCount)
+                .mapToObj(number -> "end-" + number)
+                .toList();
     }
 
     /** The time that has passed for the test's steps to begin. */

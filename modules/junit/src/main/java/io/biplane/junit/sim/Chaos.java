@@ -9,7 +9,8 @@ public interface Chaos {
      * Begins any step that a scenario file can have: {@code slow_disk: { node: n2, sync: 100ms },
      * for: 5s}.
      *
-     * @throws TestMistake with what is wrong with it; for a fault behind the scenario's horizon, too
+     * @throws TestMistake with what is wrong with it; for a fault behind the scenario's horizon,
+     *     too
      */
     Fault inject(String step);
 

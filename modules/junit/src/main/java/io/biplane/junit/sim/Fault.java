@@ -6,8 +6,8 @@ public interface Fault {
     boolean isOver();
 
     /**
-     * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew. A node
-     * that has ended itself meanwhile is started by {@link Chaos#healAll}.
+     * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew. A
+     * node that has ended itself meanwhile is started by {@link Chaos#healAll}.
      */
     void heal();
 }

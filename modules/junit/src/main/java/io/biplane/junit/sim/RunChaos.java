@@ -1,17 +1,17 @@
 package io.biplane.junit.sim;
 
-import java.util.EnumSet;
-import java.util.Set;
-import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.junit.shrink.TestTrace;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.junit.shrink.TestTrace;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.SimNode;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

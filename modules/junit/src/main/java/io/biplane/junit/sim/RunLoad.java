@@ -1,7 +1,7 @@
 package io.biplane.junit.sim;
 
-import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
 import java.time.Duration;

@@ -1,19 +1,19 @@
 package io.biplane.junit.sim;
 
-import io.biplane.sql.error.SqlState;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
-import io.biplane.testbed.cluster.SimNode;
-import java.util.function.Consumer;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.Set;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** Statements for one virtual cluster of the thread's run. */
 record RunSql(String virtualCluster) implements Sql {
@@ -61,8 +61,9 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult successOf(String sql) {
         StatementResult result = successOf(sql, run(sql));
         if (OF_A_SESSION.contains(result.commandTag())) {
-            throw new TestMistake("'" + sql + "' would do nothing, as each call has a session of its"
-                    + " own: use transaction(…), or a Workload for one that goes on during a fault");
+            throw new TestMistake(
+                    "'" + sql + "' would do nothing, as each call has a session of its"
+                            + " own: use transaction(…), or a Workload for one that goes on during a fault");
         }
         return result;
     }

@@ -1,7 +1,5 @@
 package io.biplane.junit.sim;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.TestTrace;
@@ -13,6 +11,8 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.runner.driven.DrivenRun;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -77,7 +77,8 @@ public final class RunningTest {
      * @return that, or what else is wrong with it
      * @throws RuntimeException what the simulation threw meanwhile, whatever the test made of it
      */
-    public static Optional<Throwable> lead(Simulation simulation, Claims claims, Supplier<Optional<Throwable>> test) {
+    public static Optional<Throwable> lead(
+            Simulation simulation, Claims claims, Supplier<Optional<Throwable>> test) {
         Supplier<StepReader> none = () -> {
             throw withoutClusters();
         };

@@ -3,8 +3,8 @@ package io.biplane.junit.sim;
 import java.util.List;
 
 /**
- * SQL statements, as {@code root}, each call in a session of its own, on the first of the nodes that
- * run and reach most others. Time passes until the answer is there. What would end with its
+ * SQL statements, as {@code root}, each call in a session of its own, on the first of the nodes
+ * that run and reach most others. Time passes until the answer is there. What would end with its
  * session, such as {@code BEGIN} or {@code SET}, is refused as a {@link TestMistake}.
  */
 public interface Sql {
@@ -27,8 +27,8 @@ public interface Sql {
     /**
      * Runs statements as one transaction, and commits it.
      *
-     * @throws AssertionError as {@link #query}, for the first that fails; none has taken effect then,
-     *     unless the error says that nobody knows
+     * @throws AssertionError as {@link #query}, for the first that fails; none has taken effect
+     *     then, unless the error says that nobody knows
      */
     void transaction(String... statements);
 

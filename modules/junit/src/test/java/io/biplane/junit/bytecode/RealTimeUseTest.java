@@ -149,7 +149,9 @@ class RealTimeUseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"faked", "otherImplementation", "otherMethod", "biplane", "library", "given"})
+    @ValueSource(
+            strings = {"faked", "otherImplementation", "otherMethod", "biplane", "library", "given"
+            })
     void what_is_not_reached_or_not_the_projects_passes(String method) {
         assertThatCode(() -> search(method)).doesNotThrowAnyException();
     }

@@ -1,17 +1,17 @@
 package io.biplane.junit.seeds;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.StandardOpenOption;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /** Seeds keep their order, and what is known of them. */
 class CorpusTest {
@@ -59,8 +59,8 @@ class CorpusTest {
         assertThat(corpus.keepOnly(5, "even")).isFalse();
         assertThat(corpus.only(17)).isEqualTo("steps=fault-2 even");
         assertThat(corpus.file())
-                .hasContent("17 linearizable(kv)  only steps=fault-2 even\n"
-                        + "# from the night\n4\n");
+                .hasContent(
+                        "17 linearizable(kv)  only steps=fault-2 even\n" + "# from the night\n4\n");
         corpus.keepOnly(17, "");
         assertThat(corpus.only(17)).isEmpty();
     }

@@ -1,6 +1,5 @@
 package io.biplane.report.console;
 
-import java.util.stream.Stream;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What was broken, as annotations of the scenario file's lines for a code host. The most relevant

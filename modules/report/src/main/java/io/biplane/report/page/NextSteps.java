@@ -1,11 +1,11 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.report.picture.ClientOutages;
 import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -81,8 +81,8 @@ final class NextSteps {
     }
 
     private String otherSeed() {
-        StringBuilder command =
-                new StringBuilder("biplane run ").append(ShellWord.of(result.header().file()));
+        StringBuilder command = new StringBuilder("biplane run ")
+                .append(ShellWord.of(result.header().file()));
         command.append(" --seed ").append(result.header().first().seed() + 1);
         result.header().overrides().forEach(flag -> command.append(' ').append(flag));
         return command.toString();

@@ -14,8 +14,8 @@ import javax.xml.stream.XMLStreamWriter;
 /**
  * {@code junit.xml} as surefire writes it: a suite a scenario file, a case a seed, and one case a
  * floor that was missed, or for an interruption. A run that took another course in another process
- * is a failure too. A vacuous run, and one that ran out, is skipped. A failure's message
- * begins with the command that shows it again.
+ * is a failure too. A vacuous run, and one that ran out, is skipped. A failure's message begins
+ * with the command that shows it again.
  */
 final class SwarmJunit {
     private final XMLStreamWriter xml;
@@ -105,7 +105,9 @@ final class SwarmJunit {
             mark(
                     "failure",
                     file.replayCommand(run) + ": "
-                            + run.failure().map(Object::toString).orElse("took another course in another process"));
+                            + run.failure()
+                                    .map(Object::toString)
+                                    .orElse("took another course in another process"));
         } else {
             mark("skipped", RunLines.word(run.verdict()).replace('_', ' '));
         }

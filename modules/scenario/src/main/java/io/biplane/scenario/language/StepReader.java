@@ -71,8 +71,7 @@ public final class StepReader {
         String what = words.length > 1 ? words[1] : verb.equals("heal:") ? "all" : "";
         // One after another, so that a later one can heal an earlier one.
         long micros = Math.max(atNanos / 1_000, lastMicros + 1);
-        String step =
-                "  - { at: " + micros + "us, id: " + id + ", " + verb + " " + what + " }\n";
+        String step = "  - { at: " + micros + "us, id: " + id + ", " + verb + " " + what + " }\n";
         TimelineStep read = parse(steps, step);
         steps.add(step);
         lastMicros = micros;

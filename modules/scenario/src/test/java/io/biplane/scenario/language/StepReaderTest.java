@@ -46,7 +46,8 @@ class StepReaderTest {
         steps.read(1_000_000_000L, "kill: n1, for: 2s");
 
         assertThatThrownBy(() -> steps.read(2_500_000_000L, "kill n1"))
-                .hasMessageContaining("cannot kill n1 at 2.5s: it is down since step 'fault-1' at 1s");
+                .hasMessageContaining(
+                        "cannot kill n1 at 2.5s: it is down since step 'fault-1' at 1s");
         assertThat(steps.read(4_000_000_000L, "kill n1").id()).isEqualTo("fault-2");
     }
 

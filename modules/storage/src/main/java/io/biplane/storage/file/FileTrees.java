@@ -1,16 +1,16 @@
 package io.biplane.storage.file;
 
-import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Copies and deletes folders that hold no store: those of reports, and temporary ones. Nothing is forced to
- * the disk. A link is deleted, never followed.
+ * Copies and deletes folders that hold no store: those of reports, and temporary ones. Nothing is
+ * forced to the disk. A link is deleted, never followed.
  */
 public final class FileTrees {
     private FileTrees() {}

@@ -10,7 +10,9 @@ public final class ShellWord {
     /** In quotes, if a shell would take it apart or read it otherwise. */
     public static String of(Object value) {
         String text = value.toString();
-        return text.matches("[\\p{L}0-9_.,:/=%+@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return text.matches("[\\p{L}0-9_.,:/=%+@-]+")
+                ? text
+                : "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** What a shell makes of it. */

@@ -1,7 +1,5 @@
 package io.biplane.testbed.runner.api;
 
-import io.biplane.testbed.result.Outcome;
-import java.util.ArrayList;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.measure.Silences;
@@ -10,10 +8,12 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.OperationTotal;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.Tick;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -87,7 +87,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                             bound.threshold().text(),
                             bound.outcome() != Outcome.UNKNOWN,
                             Boolean::logicalOr));
-            return isJudged.keySet().stream().filter(bound -> !isJudged.get(bound)).toList();
+            return isJudged.keySet().stream()
+                    .filter(bound -> !isJudged.get(bound))
+                    .toList();
         }
     }
 
@@ -127,7 +129,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
     }
 
     private static long acknowledged(Swarm swarm) {
-        return swarm.runs().stream().mapToLong(run -> run.reach().acknowledged()).sum();
+        return swarm.runs().stream()
+                .mapToLong(run -> run.reach().acknowledged())
+                .sum();
     }
 
     private static String remedy(CanaryRun blind) {

@@ -154,7 +154,10 @@ public record Swarm(
 
     private boolean isNamedAlone(File file) {
         String name = file.header().first().name();
-        return files.stream().filter(other -> other.header().first().name().equals(name)).count() == 1;
+        return files.stream()
+                        .filter(other -> other.header().first().name().equals(name))
+                        .count()
+                == 1;
     }
 
     /** The store in which a broken run is made again, below the swarm's folder. */
