@@ -2,8 +2,8 @@ package io.biplane.junit;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.Place;
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
-import io.biplane.junit.sim.TestMistake;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;

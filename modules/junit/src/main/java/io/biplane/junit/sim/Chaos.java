@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
+
 /**
  * What happens to the cluster. Nodes are named as in scenario files: {@code n2},
  * {@code leaseholder(main.kv)}, {@code any_node}, {@code [n1, n2]}.

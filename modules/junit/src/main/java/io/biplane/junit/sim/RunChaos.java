@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;

@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.ConditionText;

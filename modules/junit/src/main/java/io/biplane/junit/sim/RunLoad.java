@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;

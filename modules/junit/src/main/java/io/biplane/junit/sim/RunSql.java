@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
 import io.biplane.sql.error.SqlState;

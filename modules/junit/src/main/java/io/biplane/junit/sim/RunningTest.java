@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.TestTrace;

@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
+
 import java.util.List;
 
 /**

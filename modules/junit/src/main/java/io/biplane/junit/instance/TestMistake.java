@@ -1,4 +1,4 @@
-package io.biplane.junit.sim;
+package io.biplane.junit.instance;
 
 /**
  * A test asks for what cannot be, such as a load that is not there. That says nothing of the
@@ -7,11 +7,11 @@ package io.biplane.junit.sim;
 public final class TestMistake extends AssertionError {
     private static final long serialVersionUID = 1L;
 
-    TestMistake(String message) {
+    public TestMistake(String message) {
         super(message);
     }
 
-    TestMistake(String message, Throwable cause) {
+    public TestMistake(String message, Throwable cause) {
         super(message, cause);
     }
 }
