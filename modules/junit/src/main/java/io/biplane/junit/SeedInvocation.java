@@ -105,9 +105,11 @@ record SeedInvocation(
                     + folder.resolve("report.html"));
         }
         if (!expected.isEmpty()) {
-            throw new AssertionFailedError(replay + "\nseed " + seed + " failed in the search ("
-                    + expected + ") and holds when it runs again: the"
-                    + " test depends on something else than its seed, such as static state");
+            throw new AssertionFailedError(
+                    replay + "\nseed " + seed + " failed in the search ("
+                            + expected + ") and holds when it runs again: the"
+                            + " test depends on something else than its seed, such as static state, or"
+                            + " chance and real time in a library: Akka's group routers, back-off and limits of restarts");
         }
         result.skipped().ifPresent(assumption -> {
             throw assumption;

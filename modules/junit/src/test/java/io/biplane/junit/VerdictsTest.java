@@ -5,12 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Behaviors;
+
+import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
+import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.workload.ClientOperation;
+import io.biplane.testbed.workload.Step;
+import io.biplane.testbed.workload.Workload;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +34,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test is red when it has not shown what it says, and tells each thing that is wrong. */
@@ -40,6 +50,32 @@ class VerdictsTest {
                 .findFirst()
                 .orElseThrow();
         return Launched.run(DiscoverySelectors.selectMethod(Cases.class, method), folder, settings);
+    }
+
+    /** Takes a row that is not there, at the end. */
+    public static final class BadEnd implements Workload {
+        private static ClientOperation row(int index) {
+            return ClientOperation.oneByOne(
+                    "look",
+                    index,
+                    new Step.Statement(
+                            "SELECT 1", List.of(), rows -> new Step.Result(rows.get(index))));
+        }
+
+        @Override
+        public List<String> schema() {
+            return List.of();
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return row(0);
+        }
+
+        @Override
+        public List<ClientOperation> finalReads() {
+            return List.of(row(1));
+        }
     }
 
     static class Cases {
@@ -123,6 +159,39 @@ class VerdictsTest {
         @Scenario(set = "clusters.*.nodes=4")
         void four_or_five() {}
 
+        private static void boot(Simulation simulation, Behavior<Object> child) {
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(services -> Behaviors.setup(context -> {
+                        context.spawn(child, "child").tell("hello");
+                        return Behaviors.empty();
+                    }));
+            simulation.runFor(1_000_000);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void asserted_in_a_set_up(Simulation simulation) {
+            boot(simulation, Behaviors.setup(context -> fail("while it starts")));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void claimed_under_supervision(Simulation simulation) {
+            Behavior<Object> claiming = Behaviors.receiveMessage(message -> {
+                Expect.never("a greeting");
+                return Behaviors.same();
+            });
+            boot(
+                    simulation,
+                    Behaviors.supervise(claiming)
+                            .onFailure(Throwable.class, SupervisorStrategy.restart()));
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Clients(BadEnd.class)
+        void final_read_throws(SimClock clock) {
+            clock.run("10ms");
+        }
+
         @BiplaneTest(seeds = 1)
         void waits_for_its_fault(Cluster cluster, Chaos chaos, SimClock clock) {
             String old = cluster.node("leaseholder(main.kv)").name();
@@ -153,6 +222,9 @@ class VerdictsTest {
             not_awaited           | alone waits for nothing
             no_time_but_a_step    | the test lets no time pass
             mistyped              | This is not what @ExpectedToFail expects
+            asserted_in_a_set_up  | while it starts at io.biplane.junit.VerdictsTest
+            claimed_under_supervision | never a greeting: it happened
+            final_read_throws     | BadEnd: what follows in look threw IndexOutOfBoundsException
             four_or_five          | @Nodes(5) and clusters.*.nodes of @Scenario or @Compare contradict
             """)
     void it_is_red_and_says_why(String test, String why) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,9 @@ public final class MessageLog implements TraceListener, AutoCloseable {
     private static final int LAST_MAX = 40;
 
     private static final String USER = "/user";
+
+    private static final List<String> ASSERTING =
+            List.of("org.junit.", "org.assertj.", "org.hamcrest.", "io.biplane.junit.sim.");
     private static final Pattern ADAPTER = Pattern.compile("/\\$\\$[^ ,/)]*-adapter");
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -61,18 +65,19 @@ public final class MessageLog implements TraceListener, AutoCloseable {
         }
     }
 
-    /** With the line that threw, as its stack has it first. */
+    /** With the line that threw, or that has asked a library to assert. */
     @Override
     public void onActorFailed(long atNanos, String host, String actor, Throwable cause) {
         Throwable deepest = cause;
         while (deepest.getCause() != null) {
             deepest = deepest.getCause();
         }
-        StackTraceElement[] stack = deepest.getStackTrace();
-        add(
-                atNanos,
-                host + actor.replaceFirst(USER, ""),
-                "fails: " + deepest + (stack.length == 0 ? "" : " at " + stack[0]));
+        String place = Arrays.stream(deepest.getStackTrace())
+                .filter(frame -> ASSERTING.stream().noneMatch(frame.getClassName()::startsWith))
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+        add(atNanos, host + actor.replaceFirst(USER, ""), "fails: " + deepest + place);
     }
 
     private void delivered(TraceEvent.Delivery delivery) {

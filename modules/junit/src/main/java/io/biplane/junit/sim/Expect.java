@@ -2,7 +2,10 @@ package io.biplane.junit.sim;
 
 import io.biplane.junit.BiplaneTest;
 
-/** Assertions that are about all seeds of a {@link BiplaneTest} together. */
+/**
+ * Assertions that are about all seeds of a {@link BiplaneTest} together. One that is broken fails
+ * the test even where its error is caught, as in an actor that is restarted or stops.
+ */
 public final class Expect {
     private Expect() {}
 
@@ -13,7 +16,7 @@ public final class Expect {
      */
     public static void always(boolean condition, String claim) {
         if (!condition) {
-            throw new AssertionError("always " + claim + ": not so");
+            throw RunningTest.broken("always " + claim + ": not so");
         }
     }
 
@@ -31,6 +34,6 @@ public final class Expect {
      * @throws AssertionError always
      */
     public static void never(String claim) {
-        throw new AssertionError("never " + claim + ": it happened");
+        throw RunningTest.broken("never " + claim + ": it happened");
     }
 }

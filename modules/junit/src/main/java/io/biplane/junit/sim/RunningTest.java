@@ -30,8 +30,8 @@ public final class RunningTest {
     private final Claims claims;
     private final TestTrace trace;
 
-    /** A complaint for each wait that was not told how long. */
-    private final List<TestMistake> unfinished = new ArrayList<>();
+    /** What fails the test though it returns: claims that were broken, waits without an end. */
+    private final List<AssertionError> complaints = new ArrayList<>();
 
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
@@ -100,14 +100,21 @@ public final class RunningTest {
         here.crash.ifPresent(thrown -> {
             throw thrown;
         });
-        return failure.or(() -> here.unfinished.stream().findFirst());
+        return failure.or(() -> here.complaints.stream().findFirst());
+    }
+
+    /** An error to throw, which fails this thread's test whoever catches it, as Akka may. */
+    static AssertionError broken(String claim) {
+        AssertionError broken = new AssertionError(claim);
+        Optional.ofNullable(HERE.get()).ifPresent(test -> test.complaints.add(broken));
+        return broken;
     }
 
     /** Fails the test at its end, unless what is returned has run by then. */
     Runnable unfinished(String complaint) {
         TestMistake mistake = new TestMistake(complaint);
-        unfinished.add(mistake);
-        return () -> unfinished.remove(mistake);
+        complaints.add(mistake);
+        return () -> complaints.remove(mistake);
     }
 
     /**

@@ -30,9 +30,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A deterministic simulation of machines that run Akka Typed actor systems, in virtual time, on the
@@ -83,9 +85,16 @@ public final class Simulation implements AutoCloseable {
 
     /** Whether an actor's failure must stop the run. */
     boolean isStoppedBy(Throwable failure) {
-        return failure instanceof Error
+        return isError(failure)
                 || InvariantViolation.isIn(failure)
                 || stoppingOnBugs && isNobodysModel(failure);
+    }
+
+    /** Akka wraps what is thrown while an actor starts, a test's assertion too. */
+    private static boolean isError(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(32)
+                .anyMatch(Error.class::isInstance);
     }
 
     /**

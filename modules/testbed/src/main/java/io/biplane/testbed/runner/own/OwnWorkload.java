@@ -27,7 +27,10 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
 
     @Override
     public ClientOperation next(int client, long number, SimRandom random) {
-        ClientOperation next = ask("next", () -> workload.next(client, number, random));
+        return watched(ask("next", () -> workload.next(client, number, random)));
+    }
+
+    private ClientOperation watched(ClientOperation next) {
         return new ClientOperation(
                 next.f(),
                 next.writes(),
@@ -61,7 +64,9 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
 
     @Override
     public List<ClientOperation> finalReads() {
-        return ask("finalReads", workload::finalReads);
+        return ask("finalReads", workload::finalReads).stream()
+                .map(this::watched)
+                .toList();
     }
 
     private <T> T ask(String what, Supplier<T> answer) {
