@@ -17,6 +17,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -100,10 +101,10 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         return CommandFailure.usage(
                 absent.isEmpty()
                         ? "nothing fails with " + seed + "; find a seed that does: biplane run "
-                                + file.file() + " --seeds 1..200"
+                                + ShellWord.of(file.file()) + " --seeds 1..200"
                         : "with " + seed + " something did not happen that had to ("
                                 + absent.get(0) + "); see what did"
-                                + " happen: biplane run " + file.file() + " --seed "
+                                + " happen: biplane run " + ShellWord.of(file.file()) + " --seed "
                                 + file.seed() + " --verbose");
     }
 

@@ -24,6 +24,7 @@ import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -191,6 +192,13 @@ public final class SimNode {
         cluster.observer().view(name()).refusal = "";
         cluster.observer().view(name()).selfEnd = Optional.empty();
         process = Optional.of(cluster.bootProcess(this));
+    }
+
+    /** Says, whenever it is asked, whether a process was started after this call. */
+    public BooleanSupplier isBootedFromNow() {
+        // Akka's systems are equal when their names are.
+        Object last = process.orElse(null);
+        return () -> process.orElse(null) != last;
     }
 
     /** SIGKILL. */

@@ -22,6 +22,7 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -323,10 +324,15 @@ final class NodeVerbs {
             progress.complete();
             return;
         }
+        List<BooleanSupplier> wasBack =
+                nodes.stream().map(node -> node.machine().isBootedFromNow()).toList();
         world.simulation().after(step.forNanos().getAsLong(), () -> {
-            // One that ended itself meanwhile is none of this step's.
+            // One that ended itself meanwhile, or was back and is down again, is none of this
+            // step's.
             List<Location> gone = nodes.stream()
                     .filter(node -> node.machine().endedItself().isEmpty())
+                    .filter(node -> node.machine().isRunning()
+                            || !wasBack.get(nodes.indexOf(node)).getAsBoolean())
                     .toList();
             gone.stream()
                     .map(Location::machine)

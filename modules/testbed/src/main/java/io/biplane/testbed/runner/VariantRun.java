@@ -307,12 +307,13 @@ final class VariantRun implements AutoCloseable {
                 new Conditions(world, targets, recorder),
                 new StepWatch(observer, messages),
                 zero);
-        timeline.start();
+        // First, so that a window is judged before a fault that is due at its end.
         ClusterHealth health = health(targets);
         timeline.keep(scenario.budget().quiet(), window -> {
             world.compareRows();
             return health.atEndOf(window);
         });
+        timeline.start();
         return timeline;
     }
 

@@ -225,9 +225,8 @@ final class VerbExecutor {
         healAll();
     }
 
-    /** Ends every lasting fault, also of nodes that are down. */
+    /** Ends every lasting fault, also of nodes that are down; a step that waits goes on waiting. */
     void healAll() {
-        healCount++;
         lasting.endAll();
         world.clusters().nodes().forEach(node -> {
             if (node.isRunning()) {

@@ -94,11 +94,14 @@ public final class BudgetGuard {
         Set<String> then = new TreeSet<>(unavailable);
         then.addAll(taken);
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
-        return then.size() <= most || unavailable.containsAll(taken)
-                ? Optional.empty()
-                : Optional.of("max_unavailable is " + most + ", and "
-                        + String.join(", ", unavailable)
-                        + (unavailable.size() == 1 ? " is unavailable" : " are unavailable"));
+        if (then.size() <= most || unavailable.containsAll(taken)) {
+            return Optional.empty();
+        }
+        String why = unavailable.isEmpty()
+                ? "it would take " + String.join(", ", taken)
+                : String.join(", ", unavailable)
+                        + (unavailable.size() == 1 ? " is unavailable" : " are unavailable");
+        return Optional.of("max_unavailable is " + most + ", and " + why);
     }
 
     private Optional<String> lostForGood(
