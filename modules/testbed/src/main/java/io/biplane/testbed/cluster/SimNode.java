@@ -24,6 +24,7 @@ import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -40,6 +41,8 @@ public final class SimNode {
     private final List<Runnable> unanswered = new ArrayList<>();
     /** Who is told if the process ends itself over its disk. */
     private final List<Runnable> toldOfDisk = new ArrayList<>();
+
+    private final AtomicLong bootCount = new AtomicLong();
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
@@ -189,6 +192,7 @@ public final class SimNode {
      */
     public void boot(ClusterVersion withBinary) {
         binary = withBinary;
+        bootCount.incrementAndGet();
         cluster.observer().view(name()).refusal = "";
         cluster.observer().view(name()).selfEnd = Optional.empty();
         process = Optional.of(cluster.bootProcess(this));
@@ -196,9 +200,8 @@ public final class SimNode {
 
     /** Says, whenever it is asked, whether a process was started after this call. */
     public BooleanSupplier isBootedFromNow() {
-        // Akka's systems are equal when their names are.
-        Object last = process.orElse(null);
-        return () -> process.orElse(null) != last;
+        long before = bootCount.get();
+        return () -> bootCount.get() > before;
     }
 
     /** SIGKILL. */
