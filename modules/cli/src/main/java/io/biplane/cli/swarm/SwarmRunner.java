@@ -119,11 +119,7 @@ final class SwarmRunner {
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
-            if (code == ExitCode.INTERRUPTED) {
-                tell("go on with --resume " + ShellWord.of(folder.path()));
-            } else if (swarm.runs().size() == wanted) {
-                journal.end();
-            }
+            leave(journal, swarm, code);
             return code;
         } catch (UncheckedIOException unwritable) {
             throw unwritable(store, begun, unwritable.getCause());
@@ -134,6 +130,15 @@ final class SwarmRunner {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while seeds ran", stopped);
+        }
+    }
+
+    /** It stays while anything is left to do, be it only what comes behind the last run. */
+    private void leave(Journal journal, Swarm swarm, ExitCode code) throws IOException {
+        if (code == ExitCode.INTERRUPTED) {
+            tell("go on with --resume " + ShellWord.of(journal.path().getParent()));
+        } else if (swarm.runs().size() == swarm.wanted()) {
+            journal.end();
         }
     }
 
