@@ -57,6 +57,16 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void a_setting_of_the_cluster_can_be_changed_and_one_of_a_session_cannot(Cluster cluster) {
+        Sql sql = cluster.virtualCluster("system").sql();
+        sql.execute("SET CLUSTER SETTING server.time_until_store_dead = '2m'");
+        sql.execute("RESET CLUSTER SETTING server.time_until_store_dead");
+
+        assertThatThrownBy(() -> sql.execute("SET application_name = 'shop'"))
+                .hasMessageContaining("would do nothing");
+    }
+
+    @BiplaneTest(seeds = 1)
     void a_fault_that_is_over_can_come_again(Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.inject("kill: n2, for: 200ms");
         clock.await(() -> cluster.node("n2").isReady()).within("20s");

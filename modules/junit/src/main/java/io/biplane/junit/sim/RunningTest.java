@@ -12,6 +12,8 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.runner.driven.DrivenRun;
 
+import org.opentest4j.TestAbortedException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +102,9 @@ public final class RunningTest {
         here.crash.ifPresent(thrown -> {
             throw thrown;
         });
-        return failure.or(() -> here.complaints.stream().findFirst());
+        return failure.filter(thrown -> !(thrown instanceof TestAbortedException))
+                .or(() -> here.complaints.stream().findFirst())
+                .or(() -> failure);
     }
 
     /** An error to throw, which fails this thread's test whoever catches it, as Akka may. */
