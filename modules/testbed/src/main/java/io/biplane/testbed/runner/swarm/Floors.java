@@ -107,6 +107,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     + " have to be");
         } else if (operations > 0) {
             swarm.files().stream()
+                    .filter(file -> !file.header().first().loads().isEmpty())
                     .filter(file -> acknowledged(swarm.only(file)) == 0)
                     .forEach(file -> missed.add(
                             "operations: none was acknowledged with any seed of " + file.path()));
