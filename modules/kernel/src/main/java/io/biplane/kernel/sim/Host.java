@@ -46,6 +46,9 @@ public final class Host {
     /** Its actor system; null when none runs. */
     private ActorSystem<?> system;
 
+    /** Counts what {@link #generation} says. */
+    private long generation;
+
     Host(Simulation simulation, String name, HostSpec spec) {
         this.simulation = simulation;
         this.loop = simulation.loop();
@@ -105,6 +108,7 @@ public final class Host {
                 new HostSetup(started),
                 BootstrapSetup.create(config).withClassloader(SystemClassLoader.INSTANCE));
         process = started;
+        generation++;
         endpoint.power(true);
         endpoint.attach(started);
         loop.trace().fault(loop.nowNanos(), name, "host.boot", "");
@@ -154,6 +158,7 @@ public final class Host {
      */
     public void powerOff() {
         loop.trace().fault(loop.nowNanos(), name, "host.power_off", "");
+        generation++;
         endpoint.power(false);
         if (process != null) {
             SimProcess lost = process;
@@ -171,6 +176,7 @@ public final class Host {
     public void wipeDisk() {
         checkIsOff();
         loop.trace().fault(loop.nowNanos(), name, "disk.wipe", "");
+        generation++;
         disk.wipe();
     }
 
@@ -251,6 +257,11 @@ public final class Host {
     /** Whether a process runs here (paused or not). */
     public boolean isRunning() {
         return process != null;
+    }
+
+    /** Grows whenever the machine boots, loses its power or gets an empty disk; from 0. */
+    public long generation() {
+        return generation;
     }
 
     /** Unique name, also the name of the actor system. */

@@ -48,7 +48,7 @@ public record FaultBudget(
         return quiet.stream().filter(window -> window.has(atNanos)).findFirst();
     }
 
-    /** Whether a verb needs leave to begin. */
+    /** Whether a verb is one that a quiet window keeps out. */
     public static boolean isAbout(Verb verb) {
         return verb.facts().fault();
     }
@@ -68,6 +68,13 @@ public record FaultBudget(
         return verb instanceof NetworkFault.Partition
                 || verb instanceof NetworkFault.OneWay
                 || verb instanceof NetworkFault.HoldPackets;
+    }
+
+    /** Whether the nodes of the verb's only side are away one after the other, each for a start. */
+    public static boolean takesNodesInTurn(Verb verb) {
+        return verb.effect() == VerbFacts.Effect.REPLACES
+                || verb instanceof ProcessVerb.Restart
+                || verb instanceof ProcessVerb.MoveNode;
     }
 
     /** Whether the nodes of the verb's only side serve nobody while it lasts. */

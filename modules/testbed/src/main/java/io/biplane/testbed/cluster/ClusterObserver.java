@@ -48,6 +48,7 @@ final class ClusterObserver {
     /** What is known of one node's present process. */
     static final class NodeView {
         boolean isReady;
+        boolean isAskedToDrain;
         boolean isDraining;
         boolean isDrained;
         String refusal = "";
@@ -179,6 +180,7 @@ final class ClusterObserver {
     private void forget(String host) {
         NodeView view = view(host);
         view.isReady = false;
+        view.isAskedToDrain = false;
         view.isDraining = false;
         view.isDrained = false;
         view.sessions = 0;

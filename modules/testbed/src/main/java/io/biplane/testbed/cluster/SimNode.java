@@ -24,7 +24,6 @@ import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -42,7 +41,6 @@ public final class SimNode {
     /** Who is told if the process ends itself over its disk. */
     private final List<Runnable> toldOfDisk = new ArrayList<>();
 
-    private final AtomicLong bootCount = new AtomicLong();
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
@@ -98,6 +96,7 @@ public final class SimNode {
      */
     public void wipe() {
         host.wipeDisk();
+        forgetSelfEnd();
         cluster.joins(this);
     }
 
@@ -145,6 +144,11 @@ public final class SimNode {
         return isRunning() && cluster.observer().view(name()).isDraining;
     }
 
+    /** Whether {@link #drain} was called for this process, which may not have heard of it yet. */
+    public boolean isAskedToDrain() {
+        return isRunning() && cluster.observer().view(name()).isAskedToDrain;
+    }
+
     public boolean isDrained() {
         return isRunning() && cluster.observer().view(name()).isDrained;
     }
@@ -160,8 +164,8 @@ public final class SimNode {
 
     /**
      * Why the last process ended itself: its clock was too far from its peers', or beyond what it
-     * had persisted, or its disk hung. Empty when it did not; nothing starts it again but
-     * {@link #boot}.
+     * had persisted, or its disk hung. Empty when it did not, and once the machine is booted,
+     * switched off or wiped.
      */
     public Optional<String> endedItself() {
         return selfEnd().map(SelfEnd::reason);
@@ -192,16 +196,18 @@ public final class SimNode {
      */
     public void boot(ClusterVersion withBinary) {
         binary = withBinary;
-        bootCount.incrementAndGet();
         cluster.observer().view(name()).refusal = "";
-        cluster.observer().view(name()).selfEnd = Optional.empty();
+        forgetSelfEnd();
         process = Optional.of(cluster.bootProcess(this));
     }
 
-    /** Says, whenever it is asked, whether a process was started after this call. */
-    public BooleanSupplier isBootedFromNow() {
-        long before = bootCount.get();
-        return () -> bootCount.get() > before;
+    /**
+     * Says, whenever it is asked, whether the machine was booted, switched off or wiped after this
+     * call: whoever did so answers for its process now.
+     */
+    public BooleanSupplier isTakenOverFromNow() {
+        long before = host.generation();
+        return () -> host.generation() > before;
     }
 
     /** SIGKILL. */
@@ -212,6 +218,11 @@ public final class SimNode {
     /** Cuts the machine's power. */
     public void powerOff() {
         host.powerOff();
+        forgetSelfEnd();
+    }
+
+    private void forgetSelfEnd() {
+        cluster.observer().view(name()).selfEnd = Optional.empty();
     }
 
     /** Kills the process if one runs, and boots it with the given binary. */
@@ -234,6 +245,7 @@ public final class SimNode {
             sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
             return;
         }
+        cluster.observer().view(name()).isAskedToDrain = true;
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -10,12 +11,14 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.step.Outages;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +29,7 @@ import java.util.stream.Collectors;
 final class LastingFaults {
     private final World world;
     private final SelfEnded selfEnded;
+    private final Outages outages;
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
@@ -46,9 +50,10 @@ final class LastingFaults {
         }
     }
 
-    LastingFaults(World world, SelfEnded selfEnded) {
+    LastingFaults(World world, SelfEnded selfEnded, Outages outages) {
         this.world = world;
         this.selfEnded = selfEnded;
+        this.outages = outages;
     }
 
     void addTo(VerbTable table) {
@@ -97,13 +102,12 @@ final class LastingFaults {
 
     /** Ends what the step of that id left, or all firings of a repeated one. */
     private void endNamed(String idOrGroup, Firing firing) {
+        Predicate<TimelineStep> isMeant =
+                step -> step.id().equals(idOrGroup) || step.group().equals(idOrGroup);
         List<Lasting> meant = lasting.values().stream()
-                .filter(fault -> {
-                    TimelineStep step = fault.firing().step();
-                    return step.id().equals(idOrGroup) || step.group().equals(idOrGroup);
-                })
+                .filter(fault -> isMeant.test(fault.firing().step()))
                 .toList();
-        if (meant.isEmpty()) {
+        if (!outages.end(isMeant) && meant.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,
                     "no fault of step " + idOrGroup + " was in force");
@@ -143,8 +147,11 @@ final class LastingFaults {
         return other.facts().equals(verb.facts()) && !isOfAnotherActor;
     }
 
-    /** Machines; of a fault with several sides, the links between them. */
+    /** Machines; of a fault with several sides, the links between them; of clients, their load. */
     private static Set<String> places(Firing firing) {
+        if (firing.step().verb() instanceof ClientFault fault) {
+            return Set.of(fault.load());
+        }
         if (firing.sides().size() < 2) {
             return firing.sides().stream()
                     .flatMap(List::stream)

@@ -9,7 +9,6 @@ import io.biplane.node.drain.DrainOutcome;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
-import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
@@ -18,12 +17,17 @@ import io.biplane.testbed.hostile.Intruder;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.budget.BudgetGuard;
+import io.biplane.testbed.runner.step.Outages;
+import io.biplane.testbed.runner.step.Outages.Outage;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback, tenant
@@ -39,9 +43,14 @@ final class NodeVerbs {
     private final World world;
     private final Waiting waiting;
 
-    NodeVerbs(World world, Waiting waiting) {
+    private final BudgetGuard guard;
+    private final Outages outages;
+
+    NodeVerbs(World world, Waiting waiting, BudgetGuard guard, Outages outages) {
         this.world = world;
         this.waiting = waiting;
+        this.guard = guard;
+        this.outages = outages;
     }
 
     void addTo(VerbTable table) {
@@ -63,20 +72,22 @@ final class NodeVerbs {
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
         nodes(firing).forEach(SimNode::kill);
-        bringBack(locations(firing), firing);
+        bringBack(locations(firing), firing, outages.begin(firing.step()));
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
         nodes(firing).forEach(SimNode::powerOff);
-        bringBack(locations(firing), firing);
+        bringBack(locations(firing), firing, outages.begin(firing.step()));
     }
 
     void wipe(ProcessVerb.Wipe verb, Firing firing) {
         for (SimNode node : nodes(firing)) {
-            node.kill();
-            node.wipe();
+            if (world.clusters().nodes().contains(node)) {
+                node.kill();
+                node.wipe();
+            }
         }
-        bringBack(locations(firing), firing);
+        bringBack(locations(firing), firing, outages.begin(firing.step()));
     }
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
@@ -135,28 +146,60 @@ final class NodeVerbs {
     void drain(ProcessVerb.Drain drain, Firing firing) {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
-        inTurn(
-                locations(firing),
-                0,
-                (node, next) -> drain(node, options, firing, next),
-                firing.progress()::complete);
+        List<Location> nodes = locations(firing);
+        Outage outage = outages.begin(firing.step());
+        inTurn(nodes, 0, draining(options, firing, outage), () -> {
+            List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
+            outage.onEnd(() -> nodes.stream()
+                    .filter(node -> !isTakenOver.get(nodes.indexOf(node)).getAsBoolean())
+                    .map(Location::machine)
+                    .filter(node -> node.isDraining() || isDown(node))
+                    .forEach(SimNode::restart));
+            firing.progress().complete();
+        });
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
         List<Location> nodes = locations(firing);
+        Outage outage = outages.begin(firing.step());
         inTurn(
                 nodes,
                 0,
-                (node, next) -> drain(node, DrainOptions.DEFAULT.withShutdown(), firing, next),
-                () -> bringBack(nodes, firing));
+                draining(DrainOptions.DEFAULT.withShutdown(), firing, outage),
+                () -> bringBack(nodes, firing, outage));
+    }
+
+    /** A drain cannot be taken back half-way; none begins behind the end of its outage. */
+    private Each draining(DrainOptions options, Firing firing, Outage outage) {
+        return (node, next) -> {
+            if (outage.isEnded()) {
+                next.run();
+            } else {
+                drain(node, options, firing, next);
+            }
+        };
     }
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
-        inTurn(
-                locations(firing),
-                0,
-                (node, next) -> boot(node, restart.version(), firing, next),
-                firing.progress()::complete);
+        withinBudget(firing, (node, next) -> boot(node, restart.version(), firing, next));
+    }
+
+    /** One node after the other, each as soon as the cluster can spare it. */
+    private void withinBudget(Firing firing, Each each) {
+        VerbExecutor.Progress progress = firing.progress();
+        Each patient = (machine, next) -> {
+            Location node = machine.location();
+            Supplier<Optional<String>> objection = () -> guard.objection(
+                    firing.step().verb(),
+                    List.of(List.of(node.machine().name())),
+                    progress.atNanos());
+            objection.get().ifPresent(progress::heldBack);
+            waiting.until(() -> objection.get().isEmpty(), () -> {
+                progress.heldBack("");
+                each.act(node.machine(), next);
+            });
+        };
+        inTurn(locations(firing), 0, patient, progress::complete);
     }
 
     void addNode(ProcessVerb.AddNode verb, Firing firing) {
@@ -263,18 +306,14 @@ final class NodeVerbs {
 
     private void replaceBinaries(ClusterVersion version, Firing firing) {
         DrainOptions options = DrainOptions.DEFAULT.withShutdown();
-        inTurn(
-                locations(firing),
-                0,
-                (node, next) -> {
-                    Location location = node.location();
-                    drain(
-                            node,
-                            options,
-                            firing,
-                            () -> boot(location.machine(), Optional.of(version), firing, next));
-                },
-                firing.progress()::complete);
+        withinBudget(firing, (node, next) -> {
+            Location location = node.location();
+            drain(
+                    node,
+                    options,
+                    firing,
+                    () -> boot(location.machine(), Optional.of(version), firing, next));
+        });
     }
 
     private void drain(SimNode node, DrainOptions options, Firing firing, Runnable next) {
@@ -313,36 +352,47 @@ final class NodeVerbs {
     }
 
     /**
-     * Boots nodes whose process is gone when the step's {@code for} is over, all at once: nodes
-     * that lack each other's quorum would wait for ever if they came one by one. Without
-     * {@code for} they stay down and the step is complete.
+     * Boots nodes whose process is gone when the outage ends, all at once: nodes that lack each
+     * other's quorum would wait for ever if they came one by one. Without {@code for} the step is
+     * complete now, and they stay down until somebody ends it.
      */
-    private void bringBack(List<Location> nodes, Firing firing) {
-        TimelineStep step = firing.step();
-        VerbExecutor.Progress progress = firing.progress();
-        if (step.forNanos().isEmpty()) {
-            progress.complete();
-            return;
-        }
-        List<BooleanSupplier> wasBack =
-                nodes.stream().map(node -> node.machine().isBootedFromNow()).toList();
-        world.simulation().after(step.forNanos().getAsLong(), () -> {
-            // One that ended itself meanwhile, or was back and is down again, is none of this
-            // step's.
+    private void bringBack(List<Location> nodes, Firing firing, Outage outage) {
+        OptionalLong forNanos = firing.step().forNanos();
+        List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
+        outage.onEnd(() -> {
+            // One that ended itself, or that another step has had since, is none of this step's.
             List<Location> gone = nodes.stream()
-                    .filter(node -> node.machine().endedItself().isEmpty())
                     .filter(node -> node.machine().isRunning()
-                            || !wasBack.get(nodes.indexOf(node)).getAsBoolean())
+                            || isDown(node.machine())
+                                    && !isTakenOver.get(nodes.indexOf(node)).getAsBoolean())
                     .toList();
             gone.stream()
                     .map(Location::machine)
                     .filter(node -> !node.isRunning())
                     .forEach(SimNode::boot);
-            awaitUp(gone, () -> {
-                gone.forEach(node -> judge(node.machine(), Optional.empty(), firing));
-                progress.complete();
-            });
+            if (forNanos.isPresent()) {
+                awaitUp(gone, () -> {
+                    gone.forEach(node -> judge(node.machine(), Optional.empty(), firing));
+                    firing.progress().complete();
+                });
+            }
         });
+        if (forNanos.isPresent()) {
+            world.simulation().after(forNanos.getAsLong(), outage::end);
+        } else {
+            firing.progress().complete();
+        }
+    }
+
+    private static List<BooleanSupplier> takenOverFromNow(List<Location> nodes) {
+        return nodes.stream().map(node -> node.machine().isTakenOverFromNow()).toList();
+    }
+
+    /** Whether a machine has a node whose process somebody has ended. */
+    private boolean isDown(SimNode machine) {
+        return !machine.isRunning()
+                && machine.endedItself().isEmpty()
+                && world.clusters().nodes().contains(machine);
     }
 
     /** Goes on once each node serves or refuses to, or neither happened for too long. */

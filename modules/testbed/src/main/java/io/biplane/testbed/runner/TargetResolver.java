@@ -17,6 +17,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.runner.budget.Availability;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -255,7 +256,7 @@ final class TargetResolver {
                                 .isEmpty())
                         .filter(node ->
                                 cluster.leader(range.id()).filter(node::equals).isEmpty())
-                        .filter(node -> cluster.nodeOf(node).isPresent())
+                        .filter(node -> running(cluster, Optional.of(node)).isPresent())
                         .filter(node -> !named.contains(cluster.nameOf(node)))
                         .sorted()
                         .findFirst()
@@ -278,9 +279,23 @@ final class TargetResolver {
                         .filter(node -> !named.contains(node.name()))
                         .toList());
             case ANY_NODE -> draw.of(meant, 1, named);
-            case ANY_MINORITY -> draw.of(meant, (meant.size() - 1) / 2, named);
+            case ANY_MINORITY ->
+                (group.cluster().isEmpty()
+                                ? clusters.all()
+                                : List.of(clusters.named(group.cluster())))
+                        .stream()
+                                .flatMap(cluster -> minority(cluster, named, draw).stream())
+                                .toList();
             case LIVENESS_QUORUM -> livenessQuorum(clusters.named(group.cluster()));
         };
+    }
+
+    /** As many nodes as the cluster can lose beside those that it lacks. */
+    private static List<String> minority(SimCluster cluster, Set<String> named, Draw draw) {
+        Set<String> away = Availability.unavailable(cluster);
+        int spared = (cluster.nodes().size() - 1) / 2 - away.size();
+        away.addAll(named);
+        return draw.of(cluster.nodes(), Math.max(0, spared), away);
     }
 
     /**

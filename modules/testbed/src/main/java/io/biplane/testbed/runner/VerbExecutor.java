@@ -8,6 +8,7 @@ import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
+import io.biplane.testbed.runner.step.Outages;
 import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class VerbExecutor {
     private final LastingFaults lasting;
     private final VerbTable table;
     private final BudgetGuard guard;
+    private final Outages outages = new Outages();
     /** How often everything was healed; what waited for the cluster then does not begin. */
     private int healCount;
 
@@ -99,8 +101,8 @@ final class VerbExecutor {
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), targets::range);
         this.guard = new BudgetGuard(world.budget(), world.clusters(), targets::nameOf);
-        NodeVerbs nodes = new NodeVerbs(world, waiting);
-        this.lasting = new LastingFaults(world, new SelfEnded(world, nodes));
+        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, outages);
+        this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), outages);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(
@@ -115,9 +117,7 @@ final class VerbExecutor {
         long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
-        int healsBefore = healCount;
-        BooleanSupplier isHealed =
-                () -> healCount > healsBefore && step.verb().facts().fault();
+        BooleanSupplier isHealed = isHealedFromNow(step);
         waiting.until(
                 () -> {
                     if (!isOver) {
@@ -171,22 +171,28 @@ final class VerbExecutor {
             return;
         }
         firing.progress().heldBack(objection.get());
-        int healsBefore = healCount;
+        BooleanSupplier isHealed = isHealedFromNow(firing.step());
         Firing[] latest = {firing};
         waiting.until(
                 () -> {
                     Optional<Firing> now = later(latest[0]);
                     now.ifPresent(found -> latest[0] = found);
                     return isOver
-                            || healCount > healsBefore
+                            || isHealed.getAsBoolean()
                             || now.isPresent() && objection(latest[0]).isEmpty();
                 },
                 () -> {
-                    if (!isOver && healCount == healsBefore) {
+                    if (!isOver && !isHealed.getAsBoolean()) {
                         firing.progress().heldBack("");
                         act(latest[0]);
                     }
                 });
+    }
+
+    /** Whether everything was healed while a step waited; only a fault is given up for that. */
+    private BooleanSupplier isHealedFromNow(TimelineStep step) {
+        int healsBefore = healCount;
+        return () -> healCount > healsBefore && step.verb().facts().fault();
     }
 
     private Optional<String> objection(Firing firing) {
@@ -222,12 +228,21 @@ final class VerbExecutor {
     /** Lets no step begin that still waits, and heals everything; for the end of a run. */
     void end() {
         isOver = true;
-        healAll();
+        lasting.endAll();
+        startAll();
     }
 
-    /** Ends every lasting fault, also of nodes that are down; a step that waits goes on waiting. */
+    /**
+     * Ends every lasting fault, and brings back nodes that are down or drained, or will be when
+     * their drains are done; a step that waits goes on waiting.
+     */
     void healAll() {
         lasting.endAll();
+        outages.end(step -> true);
+        startAll();
+    }
+
+    private void startAll() {
         world.clusters().nodes().forEach(node -> {
             if (node.isRunning()) {
                 node.host().resume();

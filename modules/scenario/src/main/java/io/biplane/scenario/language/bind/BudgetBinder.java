@@ -13,8 +13,10 @@ import io.biplane.scenario.timeline.FaultBudget.Quiet;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -119,15 +121,8 @@ final class BudgetBinder {
 
     private void checkNodes(
             TimelineStep step, FaultBudget budget, ClusterSpec cluster, boolean isOneOfSeveral) {
-        if (!FaultBudget.takesItsNodes(step.verb())) {
-            return;
-        }
         List<NodeSpec> founders = cluster.founders();
-        String prefix = isOneOfSeveral ? cluster.name() + "." : "";
-        int taken = (int) founders.stream()
-                .filter(node -> step.verb().sides().get(0).stream()
-                        .anyMatch(target -> isMeant(node, prefix, target)))
-                .count();
+        int taken = takenAtLeast(step.verb(), founders, isOneOfSeveral ? cluster.name() + "." : "");
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
         if (taken > most) {
             report(
@@ -151,6 +146,56 @@ final class BudgetBinder {
                             + " replicas need " + (voters / 2 + 1),
                     "name fewer nodes, or leave 'recoverable' out");
         }
+    }
+
+    /** How many nodes of a whole cluster a verb certainly takes away at once. */
+    private static int takenAtLeast(Verb verb, List<NodeSpec> nodes, String prefix) {
+        List<Integer> sizes = verb.sides().stream()
+                .map(side -> sizeAtLeast(side, nodes, prefix))
+                .toList();
+        if (FaultBudget.takesItsNodes(verb)) {
+            return sizes.get(0);
+        }
+        if (!FaultBudget.cutsItsSides(verb)) {
+            return 0;
+        }
+        int placed = sizes.stream().mapToInt(size -> size).sum();
+        int largest = Collections.max(sizes);
+        // Who is on no side reaches all.
+        boolean isMajorityLeft = 2 * (largest + nodes.size() - placed) > nodes.size();
+        return isMajorityLeft ? placed - largest : Math.min(placed, nodes.size());
+    }
+
+    /** Followers and drawn nodes are others than those that the step names besides. */
+    private static int sizeAtLeast(List<Target> side, List<NodeSpec> nodes, String prefix) {
+        int size = (int) nodes.stream()
+                .filter(node -> side.stream().anyMatch(target -> isMeant(node, prefix, target)))
+                .count();
+        if (!prefix.isEmpty()) {
+            return size;
+        }
+        boolean hasHolder = side.stream()
+                .anyMatch(target -> target instanceof Target.OfRange range
+                        && range.role() != Target.RangeRole.FOLLOWER);
+        size = Math.max(size, hasHolder ? 1 : 0);
+        size += side.stream()
+                .distinct()
+                .mapToInt(target -> chosen(target, nodes.size()))
+                .sum();
+        return Math.min(size, nodes.size());
+    }
+
+    private static int chosen(Target target, int nodeCount) {
+        if (target instanceof Target.Group group) {
+            return switch (group.kind()) {
+                case ANY_NODE -> 1;
+                case ANY_MINORITY -> (nodeCount - 1) / 2;
+                case ALL_NODES, OTHERS, LIVENESS_QUORUM -> 0;
+            };
+        }
+        return target instanceof Target.OfRange range && range.role() == Target.RangeRole.FOLLOWER
+                ? 1
+                : 0;
     }
 
     private static boolean isMeant(NodeSpec node, String prefix, Target target) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -56,7 +57,8 @@ final class NodeWalk {
     }
 
     void check() {
-        boolean certain = steps.stream().allMatch(NodeWalk::isCertain);
+        boolean certain = steps.stream().allMatch(NodeWalk::isCertain)
+                && steps.stream().noneMatch(this::healsProcesses);
         if (!certain) {
             return;
         }
@@ -75,6 +77,13 @@ final class NodeWalk {
                 || step.trigger() instanceof StepTrigger.At
                         && !step.isDrawn()
                         && targets(step).stream().allMatch(Target.Named.class::isInstance);
+    }
+
+    private boolean healsProcesses(TimelineStep step) {
+        return step.verb() instanceof Remedy.Heal heal
+                && steps.stream()
+                        .filter(other -> other.verb().effect() == Effect.ENDS)
+                        .anyMatch(other -> heal.stepId().equals(Optional.of(other.id())));
     }
 
     private static List<Target> targets(TimelineStep step) {
@@ -100,6 +109,10 @@ final class NodeWalk {
 
     private void apply(Event event, List<Event> all) {
         Status before = statuses.getOrDefault(event.node(), new Status(State.UP, "", 0));
+        boolean isEnd = event.effect() != event.step().verb().effect();
+        if (isEnd && !before.step().equals(event.step().id())) {
+            return; // another step has had the node since
+        }
         State after = switch (event.effect()) {
             case ENDS, DRAINS_AND_ENDS -> require(event, before, State.DOWN);
             case DRAINS -> require(event, before, State.DRAINED);
@@ -114,7 +127,9 @@ final class NodeWalk {
     private State require(Event event, Status before, State after) {
         boolean again = before.state() == State.DRAINED
                 && (event.effect() == Effect.DRAINS || event.effect() == Effect.DRAINS_AND_ENDS);
-        if (before.state() == State.DOWN || again) {
+        boolean needsProcess = !(event.step().verb() instanceof ProcessVerb.Wipe
+                || event.step().verb() instanceof ProcessVerb.PowerOff);
+        if (before.state() == State.DOWN && needsProcess || again) {
             report(
                     event,
                     "cannot " + event.word() + " " + event.node() + " at "

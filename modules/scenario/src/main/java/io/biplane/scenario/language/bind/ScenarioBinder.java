@@ -212,6 +212,10 @@ public final class ScenarioBinder {
         check.checkEach();
         if (!fields.isBroken(ScenarioKeys.TIMELINE) && known.clusters().areSound()) {
             check.checkWhole(known.clusters());
+            // A budget makes steps wait, and starts nodes.
+            if (fields.optional(ScenarioKeys.BUDGET).isEmpty()) {
+                new NodeWalk(timeline, context).check();
+            }
         }
         return timeline;
     }

@@ -47,7 +47,7 @@ final class TimelineCheck {
         steps.forEach(this::checkHeal);
     }
 
-    /** What only a timeline without gaps can show: states of nodes, versions. */
+    /** What only a timeline without gaps can show: versions. */
     void checkWhole(Clusters clusters) {
         for (ClusterNames names : clusters.names()) {
             List<TimelineStep> own = clusters.areSeveral()
@@ -58,7 +58,6 @@ final class TimelineCheck {
             clusters.spec(names)
                     .ifPresent(spec -> own.forEach(step -> checkVersion(step, spec, own)));
         }
-        new NodeWalk(steps, context).check();
     }
 
     private void checkHorizon(TimelineStep step) {

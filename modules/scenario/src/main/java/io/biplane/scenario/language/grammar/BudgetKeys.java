@@ -24,7 +24,8 @@ public final class BudgetKeys {
             "max_unavailable",
             Quantities.count("node-count", 1, 300),
             "Most nodes of a cluster that may be down, paused, cut off or without a disk at a "
-                    + "time; a fault that would make it more waits. One that is still starting counts.");
+                    + "time; a step that would make it more waits, a restart or upgrade before each node. "
+                    + "One that is still starting counts.");
     public static final SchemaKey<Boolean> SAFETY_ONLY = defaulted(
             "safety_only",
             Names.BOOLEAN,
@@ -35,7 +36,7 @@ public final class BudgetKeys {
             "quiet",
             ListShape.of(ListShape.of(Quantities.DURATION, 2), 1),
             "Windows without faults: [[20s, 40s]]. At the beginning of each everything is healed "
-                    + "and dead nodes are started; what 'every' has due in it is left out, any other "
+                    + "and dead or drained nodes are started; what 'every' has due in it is left out, any other "
                     + "fault waits. By its end every range needs a leader, a leaseholder and all its "
                     + "replicas, and every load is served, or the run fails.");
 

@@ -199,7 +199,7 @@ public final class VerbKeys {
     public static final SchemaKey<String> STEP = optional(
             "step",
             Names.STEP_ID,
-            "Id of the step whose fault ends; by default every lasting fault ends.");
+            "Id of the step whose fault ends; nodes that it has killed or stopped start. By default all that is named above ends, and killed nodes stay down.");
     public static final VerbShape HEAL = VerbShape.withShorthand(
             Remedy.Heal.FACTS,
             "Ends faults of network, disk, processor and clock, and pauses.",

@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner.budget;
 
+import io.biplane.kernel.fault.ActiveFault;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -7,26 +9,33 @@ import io.biplane.testbed.cluster.SimNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /** Tells which nodes of a cluster take part in it now. */
-final class Availability {
+public final class Availability {
     private Availability() {}
 
     /**
      * Names of nodes that are down, starting, draining, paused, without a disk, or cut off from so
      * many others that a majority is out of reach.
      */
-    static Set<String> unavailable(SimCluster cluster) {
+    public static Set<String> unavailable(SimCluster cluster) {
+        return unavailable(cluster, (from, to) -> false);
+    }
+
+    /** The same, if nothing passed from some nodes to others, too. */
+    static Set<String> unavailable(SimCluster cluster, BiPredicate<String, String> alsoCuts) {
         List<SimNode> nodes = cluster.nodes();
         List<SimNode> up = nodes.stream().filter(Availability::isUp).toList();
         List<ActiveRule> rules = cluster.simulation().network().rules();
+        BiPredicate<String, String> cuts =
+                alsoCuts.or((from, to) -> rules.stream().anyMatch(rule -> rule.cuts(from, to)));
         Set<String> unavailable = new TreeSet<>();
         nodes.stream().map(SimNode::name).forEach(unavailable::add);
         for (SimNode node : up) {
             long reached = up.stream()
-                    .filter(other -> rules.stream()
-                            .noneMatch(rule -> rule.cuts(node.name(), other.name())
-                                    || rule.cuts(other.name(), node.name())))
+                    .filter(other -> !cuts.test(node.name(), other.name())
+                            && !cuts.test(other.name(), node.name()))
                     .count();
             // A node alone in the world is cut from itself by 'isolate', too.
             if (2 * reached > nodes.size()) {
@@ -40,6 +49,15 @@ final class Availability {
         return node.isReady()
                 && !node.isDraining()
                 && !node.host().cpu().isPaused()
-                && !node.host().disk().isStalled();
+                && !node.isAskedToDrain()
+                && !node.host().disk().isStalled()
+                && node.host().faults().stream().noneMatch(Availability::refusesWrites);
+    }
+
+    /** The node ends itself at its next write. */
+    private static boolean refusesWrites(ActiveFault active) {
+        return active.fault() instanceof HostFault.FailingSyncs
+                || active.fault() instanceof HostFault.SmallDisk small
+                        && small.capacityBytes() == 0;
     }
 }

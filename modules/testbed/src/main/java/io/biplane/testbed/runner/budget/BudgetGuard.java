@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Says of a fault whether the cluster can bear it now, by where the replicas of each range are and
@@ -50,10 +51,8 @@ public final class BudgetGuard {
      * @param atNanos since the run's zero
      */
     public Optional<String> objection(Verb verb, List<List<String>> sides, long atNanos) {
-        if (!FaultBudget.isAbout(verb)) {
-            return Optional.empty();
-        }
         return budget.quietAt(atNanos)
+                .filter(quiet -> FaultBudget.isAbout(verb))
                 .map(quiet -> "it is quiet until " + DurationText.print(quiet.untilNanos()))
                 .or(() -> clusters.all().stream()
                         .flatMap(cluster -> objection(verb, sides, cluster).stream())
@@ -65,7 +64,7 @@ public final class BudgetGuard {
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> taken = taken(verb, sides).stream()
+        Set<String> taken = taken(verb, sides, cluster).stream()
                 .filter(cluster::has)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (taken.isEmpty()) {
@@ -76,8 +75,11 @@ public final class BudgetGuard {
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
     }
 
-    /** Nodes that serve nobody while the verb lasts; of a cut, those not on its largest side. */
-    private static Set<String> taken(Verb verb, List<List<String>> sides) {
+    /**
+     * Nodes that serve nobody when the verb has begun. Of a cut, those not on its largest side, and
+     * those that it leaves without a majority; of nodes that take turns, the first.
+     */
+    private static Set<String> taken(Verb verb, List<List<String>> sides, SimCluster cluster) {
         Set<String> taken = new TreeSet<>();
         if (FaultBudget.takesItsNodes(verb)) {
             sides.forEach(taken::addAll);
@@ -86,8 +88,22 @@ public final class BudgetGuard {
             sides.stream()
                     .max(Comparator.comparingInt(List::size))
                     .ifPresent(largest -> largest.forEach(taken::remove));
+            Set<String> then =
+                    Availability.unavailable(cluster, (from, to) -> areApart(from, to, sides));
+            then.removeAll(Availability.unavailable(cluster));
+            taken.addAll(then);
+        } else if (FaultBudget.takesNodesInTurn(verb)) {
+            sides.get(0).stream().findFirst().ifPresent(taken::add);
         }
         return taken;
+    }
+
+    private static boolean areApart(String one, String other, List<List<String>> sides) {
+        return !one.equals(other)
+                && IntStream.range(0, sides.size())
+                        .anyMatch(i -> sides.get(i).contains(one)
+                                && IntStream.range(0, sides.size())
+                                        .anyMatch(j -> i != j && sides.get(j).contains(other)));
     }
 
     private Optional<String> tooMany(Set<String> taken, Set<String> unavailable) {

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
@@ -90,13 +91,16 @@ public final class ThresholdEvaluator {
         Outcome outcome = Outcome.UNKNOWN;
         String measured = named.window().fromNanos() < named.window().untilNanos()
                 ? "no operations"
-                : "the warm-up was not over when the step fired";
+                : threshold.scope().window() instanceof Scope.Before
+                        ? "the warm-up was not over when the step fired"
+                        : "the steps left no time to measure";
         OptionalDouble compared = OptionalDouble.empty();
         if (value.isPresent() && threshold.bound() instanceof Bound.Absolute absolute) {
             compared = value;
             outcome = held(absolute.comparison().holds(value.getAsDouble(), absolute.limit()));
             measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
-                    + leftOut(threshold, named.window());
+                    + leftOut(threshold, named.window())
+                    + passedOver(threshold);
         } else if (value.isPresent() && threshold.bound() instanceof Bound.TimesBefore times) {
             OptionalDouble base = measure(threshold, new Windows.Named("", windows.before()));
             if (base.isPresent() && base.getAsDouble() > 0) {
@@ -104,11 +108,12 @@ public final class ThresholdEvaluator {
                 compared = OptionalDouble.of(ratio);
                 outcome = held(times.comparison().holds(ratio, times.factor()));
                 measured = String.format(
-                        Locale.ROOT,
-                        "%.2fx before (%s, was %s)",
-                        ratio,
-                        Measure.text(threshold.metric().unit(), value.getAsDouble()),
-                        Measure.text(threshold.metric().unit(), base.getAsDouble()));
+                                Locale.ROOT,
+                                "%.2fx before (%s, was %s)",
+                                ratio,
+                                Measure.text(threshold.metric().unit(), value.getAsDouble()),
+                                Measure.text(threshold.metric().unit(), base.getAsDouble()))
+                        + passedOver(threshold);
             } else {
                 measured = "nothing to compare with before the first step";
             }
@@ -200,6 +205,16 @@ public final class ThresholdEvaluator {
                 .map(samples -> samples.neverSent(metric.operation().orElse(""), window))
                 .orElse(0L);
         return never == 0 ? "" : ", without " + never + " operations that were never sent";
+    }
+
+    /** A bound on a repeated step says nothing of firings that the next one followed too soon. */
+    private String passedOver(Threshold threshold) {
+        Scope.Window scope = threshold.scope().window();
+        int fired = scope.reference().map(step -> windows.faultsOf(step).size()).orElse(0);
+        int unmeasured = fired - windows.of(scope).size();
+        return unmeasured <= 0
+                ? ""
+                : "; " + unmeasured + " of " + fired + " firings left no time to measure";
     }
 
     private Optional<Samples> samplesOf(Metric.OfLoad metric, Threshold threshold) {

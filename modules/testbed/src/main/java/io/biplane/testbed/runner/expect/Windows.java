@@ -93,11 +93,18 @@ final class Windows {
         return fault.endNanos(endNanos);
     }
 
+    /** A step that fires as another one ends, and is no fault, may be what has ended it. */
+    private boolean isFault(FaultWindow window) {
+        return scenario.steps(window.step()).stream()
+                .anyMatch(step -> step.verb().facts().fault());
+    }
+
     private long nextAfter(FaultWindow fault) {
         long end = endOf(fault);
         return faults.stream()
+                .filter(next -> next.fromNanos() > end
+                        || next.fromNanos() == end && end > fault.fromNanos() && isFault(next))
                 .mapToLong(FaultWindow::fromNanos)
-                .filter(from -> from > end)
                 .min()
                 .orElse(endNanos);
     }

@@ -55,6 +55,9 @@ public final class StepEffects {
         if (verb instanceof MachineFault.LoseCores && node.host().cpu().workingCores() == 1) {
             return Optional.of(node.name() + " has one core, which stays");
         }
+        if (verb instanceof ProcessVerb.Wipe) {
+            return when(!clusters.nodes().contains(node), node.name() + " has no node");
+        }
         // A machine without a process can still lose its power, with what was not synced.
         boolean isForProcess = verb.facts().fault() && !(verb instanceof ProcessVerb.PowerOff);
         return when(isForProcess && !node.isRunning(), node.name() + " does not run");
@@ -92,6 +95,7 @@ public final class StepEffects {
      */
     public List<String> reasons(Verb verb, List<List<String>> names) {
         List<String> reasons = new ArrayList<>();
+        weakness(verb).ifPresent(reasons::add);
         Set<String> seen = new LinkedHashSet<>();
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
@@ -114,6 +118,24 @@ public final class StepEffects {
             reasons.addAll(own);
         }
         return reasons;
+    }
+
+    /** Why a fault is none, whomever it befalls. */
+    private static Optional<String> weakness(Verb verb) {
+        if (verb instanceof NetworkFault.SlowNetwork slow) {
+            return when(
+                    slow.extra().isZero() && slow.lossFraction() == 0 && slow.bytesPerSecond() == 0,
+                    "it has no 'extra', 'loss' or 'bandwidth'");
+        }
+        if (verb instanceof MachineFault.SlowCpu slow) {
+            return when(slow.factor() == 1, "its 'factor' is 1");
+        }
+        if (verb instanceof MachineFault.ClockJump jump) {
+            return when(jump.byNanos() == 0, "its 'by' is 0s");
+        }
+        return when(
+                verb instanceof MachineFault.ClockSkew skew && (long) skew.driftPpm() == 0,
+                "its 'drift' is below 1ppm");
     }
 
     private static boolean isNamed(String node, List<Target> written) {
