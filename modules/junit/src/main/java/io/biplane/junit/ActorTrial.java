@@ -22,6 +22,13 @@ import java.util.Optional;
  * @param claims of all seeds
  */
 record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
+    /** What no actor throws on purpose, unlike an illegal state or an exception of its own. */
+    private static final List<Class<? extends Exception>> BUGS = List.of(
+            NullPointerException.class,
+            ClassCastException.class,
+            IndexOutOfBoundsException.class,
+            ArithmeticException.class);
+
     /** @param folder where the messages are wanted, and a failure is told with mild draws */
     TrialResult run(Optional<Path> folder) {
         if (folder.isEmpty()) {
@@ -70,6 +77,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
         try (Simulation simulation = Simulation.builder()
                 .seed(seed)
                 .exploreInterleavings(true)
+                .stopOn(BUGS)
                 .decisions(draws)
                 .build()) {
             log.ifPresent(simulation.trace()::onEvent);

@@ -170,6 +170,23 @@ class OwnLoadTest {
         }
     }
 
+    static class PartlyRefused extends Small {
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return number % 2 == 0
+                    ? super.next(client, number, random)
+                    : ClientOperation.write("clear", "DELETE FROM t WHERE nope = 1", List.of(), "");
+        }
+    }
+
+    static class RefusedAtTheEnd extends Small {
+        @Override
+        public List<ClientOperation> finalReads() {
+            return List.of(
+                    ClientOperation.read("all", "SELECT * FROM v", List.of(), "", rows -> ""));
+        }
+    }
+
     static class Idle extends Small {
         @Override
         public ClientOperation next(int client, long number, SimRandom random) {
@@ -231,6 +248,18 @@ class OwnLoadTest {
         }
 
         @BiplaneTest
+        @Clients(PartlyRefused.class)
+        void some_statements_are_refused(SimClock clock) {
+            clock.run("1s");
+        }
+
+        @BiplaneTest
+        @Clients(RefusedAtTheEnd.class)
+        void final_reads_are_refused(SimClock clock) {
+            clock.run("1s");
+        }
+
+        @BiplaneTest
         @Clients(Inner.class)
         void workload_cannot_be_made(SimClock clock) {
             clock.run("1s");
@@ -267,12 +296,14 @@ class OwnLoadTest {
         List<String> messages =
                 Launched.run(Bad.class, folder, "biplane.seed", "1").messages();
 
-        assertThat(messages).hasSize(9);
+        assertThat(messages).hasSize(11);
         for (String told : List.of(
                 "Throws: next threw IllegalArgumentException at OwnLoadTest.java:",
                 "a parameter is a Long, String or Boolean, not a Double",
                 "Idle: next returned null",
-                "CREATE TABEL t (id INT8 PRIMARY KEY): ERROR 42601: syntax error",
+                "'clear' is refused: 42703 column \"nope\" does not exist",
+                "'all' is refused: 42P01",
+                "set_up: refused while setting up: CREATE TABEL t (id INT8 PRIMARY KEY): ERROR 42601: syntax error",
                 "42P01 relation \"u\" does not exist",
                 "Inner' has no constructor without parameters",
                 "'50' is not a rate with its unit",

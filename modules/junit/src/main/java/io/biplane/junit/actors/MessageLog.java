@@ -30,6 +30,9 @@ public final class MessageLog implements TraceListener, AutoCloseable {
     /** As many as fit on a screen. */
     private static final int LAST_MAX = 40;
 
+    /** Lines in the file, before the last ones; an actor that never rests would fill the disk. */
+    private static final int FILE_MAX = 200_000;
+
     private static final String USER = "/user";
 
     private static final List<String> ASSERTING =
@@ -108,7 +111,9 @@ public final class MessageLog implements TraceListener, AutoCloseable {
         String line = String.format(
                 Locale.ROOT, "%9.4fs  %-18s %s", atNanos / NANOS_PER_SECOND, where, text);
         try {
-            file.write(line + "\n");
+            if (count < FILE_MAX) {
+                file.write(line + "\n");
+            }
         } catch (IOException full) {
             throw new UncheckedIOException(full);
         }
@@ -130,8 +135,14 @@ public final class MessageLog implements TraceListener, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            file.close();
+        try (file) {
+            if (count > FILE_MAX) {
+                long kept = Math.min(count - FILE_MAX, last.size());
+                file.write("  … " + (count - FILE_MAX - kept) + " lines are left out\n");
+                for (String line : last.stream().skip(last.size() - kept).toList()) {
+                    file.write(line + "\n");
+                }
+            }
         } catch (IOException full) {
             throw new UncheckedIOException(full);
         }

@@ -50,8 +50,9 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
      *
      * @param method name and descriptor; empty where none is called
      * @param place file and line
+     * @param isAfterZero whether the constant 0.0 was loaded since the reference before it
      */
-    record Reference(Kind kind, String owner, String method, String place) {}
+    record Reference(Kind kind, String owner, String method, String place, boolean isAfterZero) {}
 
     /** @param allowed descriptor of the annotation of what is not to be read */
     static ClassCode read(byte[] bytes, String allowed) {
@@ -104,6 +105,7 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         private final String file;
         private final String allowed;
         private int line;
+        private boolean isAfterZero;
         private boolean isAllowed;
 
         Body(List<Reference> references, String file, String allowed) {
@@ -122,6 +124,11 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         @Override
         public void visitLineNumber(int number, Label start) {
             line = number;
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            isAfterZero |= opcode == Opcodes.DCONST_0;
         }
 
         @Override
@@ -171,8 +178,9 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
 
         private void add(Kind kind, String owner, String method) {
             if (!isAllowed) {
-                references.add(new Reference(kind, owner, method, file + ":" + line));
+                references.add(new Reference(kind, owner, method, file + ":" + line, isAfterZero));
             }
+            isAfterZero = false;
         }
     }
 }

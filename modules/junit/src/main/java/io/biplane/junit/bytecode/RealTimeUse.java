@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds real time, real threads and real chance in a test: they make it another one each time. What
@@ -37,7 +38,9 @@ public final class RealTimeUse {
             Map.entry("java/util/concurrent/ForkJoinPool", List.of("<init>", "commonPool")),
             Map.entry("java/util/concurrent/ThreadPoolExecutor", List.of("<init>")),
             Map.entry("java/util/concurrent/ScheduledThreadPoolExecutor", List.of("<init>")),
-            Map.entry("java/util/concurrent/CompletableFuture", List.of("runAsync", "supplyAsync")),
+            Map.entry(
+                    "java/util/concurrent/CompletableFuture",
+                    List.of("orTimeout", "completeOnTimeout", "delayedExecutor")),
             Map.entry("java/util/Timer", List.of("<init>")),
             Map.entry("java/util/concurrent/locks/LockSupport", List.of("parkNanos", "parkUntil")),
             Map.entry("java/lang/StrictMath", List.of("random")),
@@ -54,11 +57,12 @@ public final class RealTimeUse {
                             "tickSeconds",
                             "tickMinutes")));
 
-    /** What takes the real clock, or real chance, unless it is given another. */
+    /** What takes the real clock, real chance or the common pool, unless it is given another. */
     private static final Pattern REAL_BY_DEFAULT = Pattern.compile(
             "java/(util/(Random|SplittableRandom|Date|GregorianCalendar)|security/SecureRandom)"
                     + "\\.<init>\\(\\)V"
                     + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"
+                    + "|java/util/concurrent/CompletableFuture\\.\\w+Async\\((?!.*/Executor;\\)).*"
                     + "|java/time/[\\w/]+\\.now\\((Ljava/time/ZoneId;)?\\).*");
 
     private final ReachedCode code;
@@ -85,9 +89,13 @@ public final class RealTimeUse {
         search.add(method);
         search.addAround(test);
         others.forEach(search::addWhole);
-        List<String> uses = search.code.references().stream()
-                .filter(RealTimeUse::isReal)
-                .map(RealTimeUse::told)
+        List<Reference> references = search.code.references();
+        List<String> uses = references.stream()
+                .flatMap(call -> isReal(call)
+                        ? Stream.of(told(call))
+                        : AkkaUse.remedy(call, references)
+                                .map(remedy -> told(call) + ": " + remedy)
+                                .stream())
                 .distinct()
                 .toList();
         if (!uses.isEmpty()) {
@@ -145,13 +153,14 @@ public final class RealTimeUse {
 
     private static boolean isReal(Reference reference) {
         List<String> names = REAL.get(reference.owner());
-        if (names == null || reference.method().isEmpty()) {
-            return reference.owner().startsWith("java/")
-                    && REAL_BY_DEFAULT
-                            .matcher(reference.owner() + "." + reference.method())
-                            .matches();
-        }
-        return names.isEmpty() || names.contains(nameOf(reference));
+        boolean isListed = names != null
+                && !reference.method().isEmpty()
+                && (names.isEmpty() || names.contains(nameOf(reference)));
+        return isListed
+                || reference.owner().startsWith("java/")
+                        && REAL_BY_DEFAULT
+                                .matcher(reference.owner() + "." + reference.method())
+                                .matches();
     }
 
     private static String nameOf(Reference call) {

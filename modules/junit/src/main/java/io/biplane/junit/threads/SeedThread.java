@@ -6,10 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -22,6 +26,9 @@ public final class SeedThread {
     private static final int WAITS = 20;
 
     private static final long WAIT_MILLIS = 100;
+
+    /** A run that has no other thread, and waits for one future so often, waits for ever. */
+    private static final int JOIN_WAITS = 50;
 
     /** Groups that no run has. They are used again because Java 17 never forgets one. */
     private static final Queue<Group> FREE = new ConcurrentLinkedQueue<>();
@@ -62,7 +69,7 @@ public final class SeedThread {
         own.group.run = Optional.of(own);
         own.thread.start();
         try {
-            T result = task.get();
+            T result = own.await(task, what);
             own.end(what);
             return result;
         } catch (ExecutionException failed) {
@@ -75,6 +82,30 @@ public final class SeedThread {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while " + what + " ran", stopped);
         }
+    }
+
+    private <T> T await(FutureTask<T> task, String what)
+            throws InterruptedException, ExecutionException {
+        Object blocker = null;
+        for (int waits = 0; waits < JOIN_WAITS; ) {
+            try {
+                return task.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException running) {
+                Object now = thread.getState() == Thread.State.WAITING
+                        ? LockSupport.getBlocker(thread)
+                        : null;
+                boolean isJoining = now != null
+                        && now.getClass().getEnclosingClass() == CompletableFuture.class;
+                waits = isJoining && now == blocker && group.activeCount() == 1 ? waits + 1 : 0;
+                blocker = now;
+            }
+        }
+        ExtensionConfigurationException stuck = new ExtensionConfigurationException(what
+                + " waits for a future, and no virtual time passes meanwhile: call"
+                + " clock.await(future::isDone).within(\"5s\") before join() or get()");
+        stuck.setStackTrace(thread.getStackTrace());
+        thread.interrupt();
+        throw stuck;
     }
 
     private void end(String what) throws InterruptedException {

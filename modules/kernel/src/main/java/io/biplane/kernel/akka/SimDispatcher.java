@@ -9,6 +9,7 @@ import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.Failed;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Watch;
+import akka.event.Logging;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.loop.EventLoop;
@@ -53,6 +54,9 @@ final class SimDispatcher extends Dispatcher {
         if (running != process && running != null) {
             process.receiveAcross(receiver.self(), envelope.message(), envelope.sender());
             return;
+        }
+        if (envelope.message() instanceof Logging.Error error) {
+            process.errorLogged(error.cause());
         }
         Outbox outbox = loop.outbox();
         if (outbox == null) {

@@ -99,4 +99,7 @@ public abstract class LoopProcess {
 
     /** An actor of this process failed; its supervision goes on as ever. */
     public abstract void actorFailed(String actor, Throwable cause);
+
+    /** Akka has caught something outside an actor's turn, in a scheduled task or at a stop. */
+    public void errorLogged(Throwable cause) {}
 }

@@ -2,7 +2,9 @@ package io.biplane.kernel.sim;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 
 import java.util.List;
@@ -31,17 +33,55 @@ final class BootConfig {
     private static final String BINDINGS = "akka.actor.serialization-bindings";
     private static final List<String> CLUSTER = List.of("akka.cluster.", "akka.remote.");
 
+    private static final List<String> WITH_THREADS = List.of("Dispatcher", "PinnedDispatcher");
+    private static final String SCHEDULER = "akka.scheduler.implementation";
+
     /** Immutable, and the same for every simulation; parsing it takes a millisecond. */
     static final Config CONFIG = load();
 
     private BootConfig() {}
 
     private static Config load() {
-        ClassLoader loader = BootConfig.class.getClassLoader();
-        return withoutCluster(
-                withoutOrderOfClassPath(ConfigFactory.parseResources(loader, "biplane-kernel.conf")
-                        .withFallback(ConfigFactory.defaultReferenceUnresolved(loader))
-                        .resolve()));
+        return over(ConfigFactory.defaultReferenceUnresolved(BootConfig.class.getClassLoader()));
+    }
+
+    private static Config over(Config defaults) {
+        return withoutCluster(withoutOrderOfClassPath(ConfigFactory.parseResources(
+                        BootConfig.class.getClassLoader(), "biplane-kernel.conf")
+                .withFallback(defaults)
+                .resolve()));
+    }
+
+    /**
+     * What a system boots with. An overlay that has all of Akka's defaults, as
+     * {@code ConfigFactory.load()} has, or dispatchers of its own, gets no threads by that.
+     */
+    static Config of(Config overlay) {
+        if (!overlay.isResolved()) {
+            throw new IllegalArgumentException("the configuration has substitutions: resolve() it");
+        }
+        if (!overlay.hasPath(SCHEDULER)) {
+            return withoutThreads(overlay.root()).toConfig().withFallback(CONFIG);
+        }
+        return overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER))
+                ? overlay.withFallback(CONFIG)
+                : over(withoutThreads(overlay.root()).toConfig()).withFallback(CONFIG);
+    }
+
+    private static ConfigObject withoutThreads(ConfigObject section) {
+        ConfigValue type = section.get("type");
+        if (type != null && WITH_THREADS.contains(String.valueOf(type.unwrapped()))) {
+            return section.withValue("type", CONFIG.getValue("akka.actor.default-dispatcher.type"));
+        }
+        ConfigObject simulated = section;
+        for (Map.Entry<String, ConfigValue> entry : section.entrySet()) {
+            if (entry.getValue() instanceof ConfigObject inner) {
+                ConfigObject without = withoutThreads(inner);
+                simulated =
+                        without == inner ? simulated : simulated.withValue(entry.getKey(), without);
+            }
+        }
+        return simulated;
     }
 
     /** An object that has hidden a plain value ignores all further fallbacks. */

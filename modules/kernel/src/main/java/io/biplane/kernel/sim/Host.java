@@ -92,7 +92,8 @@ public final class Host {
      * Boots the machine. Returns when the actor system has started and nothing is left to do at
      * this virtual instant on this host; no virtual time passes.
      *
-     * @param overlay configuration on top of the kernel's, for instance ids of persistence plug-ins
+     * @param overlay configuration on top of the kernel's, for instance ids of persistence
+     *     plug-ins; its dispatchers are simulated, whatever they say of threads
      * @throws IllegalStateException when a process runs already
      */
     public <T> ActorSystem<T> boot(Function<HostServices, Behavior<T>> program, Config overlay) {
@@ -102,8 +103,8 @@ public final class Host {
         // Whoever paused a machine without a process, or an actor of it, paused nobody.
         faults.endAll(HostFault.Pause.class);
         faults.endAll(HostFault.StalledActor.class);
+        Config config = BootConfig.of(overlay);
         SimProcess started = new SimProcess(simulation, this, endpoint);
-        Config config = overlay.withFallback(BootConfig.CONFIG);
         ActorSystemSetup setup = ActorSystemSetup.create(
                 new HostSetup(started),
                 BootstrapSetup.create(config).withClassloader(SystemClassLoader.INSTANCE));

@@ -85,7 +85,12 @@ final class SimProcess extends Peer implements HostServices {
                                 hostName(),
                                 "disk.damage_found",
                                 damaged.getMessage()));
-        if (simulation.isStoppedBy(cause)) {
+        simulation.fatal().in(cause).ifPresent(loop::fail);
+    }
+
+    @Override
+    public void errorLogged(Throwable cause) {
+        if (FatalFailures.isAssertion(cause)) {
             loop.fail(cause);
         }
     }

@@ -1,16 +1,12 @@
 package io.biplane.kernel.sim;
 
 import akka.actor.EmptyLocalActorRef;
-import akka.actor.IllegalActorStateException;
-import akka.actor.InvalidActorNameException;
-import akka.actor.InvalidMessageException;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.Adapter;
 
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.Decisions;
 import io.biplane.base.random.SimRandom;
 import io.biplane.base.random.Streams;
@@ -30,11 +26,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A deterministic simulation of machines that run Akka Typed actor systems, in virtual time, on the
@@ -47,7 +41,7 @@ public final class Simulation implements AutoCloseable {
     private final long seed;
     private final long wallEpochNanos;
     private final Decisions decisions;
-    private final boolean stoppingOnBugs;
+    private final FatalFailures fatal;
     private final boolean drawingPhases;
     private final Streams streams;
     private final Trace trace;
@@ -66,7 +60,7 @@ public final class Simulation implements AutoCloseable {
         this.seed = builder.seed();
         this.wallEpochNanos = builder.wallEpochNanos();
         this.decisions = builder.decisions();
-        this.stoppingOnBugs = builder.isStoppingOnBugs();
+        this.fatal = builder.fatalFailures();
         this.drawingPhases = builder.isDrawingPhases();
         this.streams = new Streams(seed, decisions);
         this.trace = new Trace(builder.isDigesting());
@@ -83,36 +77,8 @@ public final class Simulation implements AutoCloseable {
         prepare();
     }
 
-    /** Whether an actor's failure must stop the run. */
-    boolean isStoppedBy(Throwable failure) {
-        return isError(failure)
-                || InvariantViolation.isIn(failure)
-                || stoppingOnBugs && isNobodysModel(failure);
-    }
-
-    /** Akka wraps what is thrown while an actor starts, a test's assertion too. */
-    private static boolean isError(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(32)
-                .anyMatch(Error.class::isInstance);
-    }
-
-    /**
-     * Whether the deepest cause is an exception that Java or Scala define, or one of Akka's that
-     * only a bug can cause. Akka's others, such as a death pact, are how a failure of another
-     * actor, modelled or not, goes on.
-     */
-    private static boolean isNobodysModel(Throwable failure) {
-        Throwable deepest = failure;
-        for (int depth = 0; deepest.getCause() != null && depth < 32; depth++) {
-            deepest = deepest.getCause();
-        }
-        String name = deepest.getClass().getName();
-        return name.startsWith("java.")
-                || name.startsWith("scala.")
-                || deepest instanceof InvalidActorNameException
-                || deepest instanceof InvalidMessageException
-                || deepest instanceof IllegalActorStateException;
+    FatalFailures fatal() {
+        return fatal;
     }
 
     /**

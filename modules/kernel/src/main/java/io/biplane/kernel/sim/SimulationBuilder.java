@@ -5,7 +5,9 @@ import io.biplane.base.random.Decisions;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.wire.WireCodecs;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,6 +25,7 @@ public final class SimulationBuilder {
     private long stepsPerMilliMax = STEPS_PER_MILLI_MAX;
     private final EnumSet<Switch> on = EnumSet.of(Switch.DIGEST);
     private final EnumSet<BuggifyPoint> buggified = EnumSet.noneOf(BuggifyPoint.class);
+    private final List<Class<? extends Exception>> fatal = new ArrayList<>();
     private Decisions decisions = Decisions.off();
     private Optional<WireCodecs> codecs = Optional.empty();
 
@@ -82,6 +85,15 @@ public final class SimulationBuilder {
      */
     public SimulationBuilder stopOnBugs(boolean isOn) {
         return set(Switch.STOP_ON_BUGS, isOn);
+    }
+
+    /**
+     * Lets an actor stop the run that dies of one of these exceptions, unless a supervisor of its
+     * behaviour has dealt with it. None by default.
+     */
+    public SimulationBuilder stopOn(List<Class<? extends Exception>> kinds) {
+        fatal.addAll(kinds);
+        return this;
     }
 
     /**
@@ -160,8 +172,8 @@ public final class SimulationBuilder {
         return on.contains(Switch.EXPLORE_INTERLEAVINGS);
     }
 
-    boolean isStoppingOnBugs() {
-        return on.contains(Switch.STOP_ON_BUGS);
+    FatalFailures fatalFailures() {
+        return new FatalFailures(on.contains(Switch.STOP_ON_BUGS), List.copyOf(fatal));
     }
 
     boolean isDrawingPhases() {

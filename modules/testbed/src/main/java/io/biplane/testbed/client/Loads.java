@@ -8,6 +8,7 @@ import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.connect.ConnectProtocol.Greeting;
 import io.biplane.testbed.cluster.SimCluster;
@@ -114,7 +115,7 @@ public final class Loads {
      * Adds a load, makes its tables and starts its clients: operations are due from now on. Drives
      * the simulation while the tables are made.
      *
-     * @throws SetUpFailed when nobody answers
+     * @throws SetUpFailed when nobody answers, or a statement is refused
      */
     public Load begin(LoadConfig config) {
         add(config);
@@ -174,7 +175,7 @@ public final class Loads {
     /**
      * Makes the load's tables and first rows; drives the simulation.
      *
-     * @throws SetUpFailed when nobody answers
+     * @throws SetUpFailed when nobody answers, or a statement is refused
      */
     public void setUp(String load) {
         LoadConfig config = loads.get(load).config();
@@ -325,7 +326,8 @@ public final class Loads {
             }
             append(load, process, operation, HistoryEvent.Type.OK, observed.value(), "");
         } else {
-            String error = result.error().orElseThrow().toString();
+            SqlError refusal = result.error().orElseThrow();
+            String error = refusal.code() + " " + refusal.message();
             append(load, process, operation, HistoryEvent.Type.FAIL, operation.invoked(), error);
         }
     }

@@ -23,7 +23,7 @@ public final class Statements {
     /**
      * Runs a statement that has to succeed.
      *
-     * @throws SetUpFailed when nobody answers
+     * @throws SetUpFailed when nobody answers, or it is refused
      */
     public void must(String virtualCluster, String sql) {
         Ran ran = tryOut(virtualCluster, sql);
@@ -32,10 +32,8 @@ public final class Statements {
             return;
         }
         String failure = sql + ": " + result.error().orElseThrow();
-        if (isTransient(result)) {
-            throw new SetUpFailed(failure);
-        }
-        throw new IllegalStateException("refused while setting up: " + failure);
+        throw new SetUpFailed(
+                isTransient(result) ? failure : "refused while setting up: " + failure);
     }
 
     /** What a statement came to, and whether it was sent more than once. */

@@ -30,6 +30,7 @@ import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
+import io.biplane.testbed.runner.own.WrongStatements;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.Phases;
 
@@ -113,6 +114,9 @@ final class VariantOutcome {
                 .always()
                 .forEach(check -> checks.add(check(seen, check, interrupted)));
         scenario.expectations().sometimes().forEach(coverage -> checks.add(coverage(coverage)));
+        scenario.loads()
+                .forEach(load ->
+                        WrongStatements.of(load, loads.history().events()).ifPresent(checks::add));
         boolean isSafetyOnly = scenario.budget().isSafetyOnly();
         if (!isSafetyOnly) {
             checks.addAll(timeline.checks());

@@ -1,0 +1,51 @@
+package io.biplane.junit.bytecode;
+
+import io.biplane.junit.bytecode.ClassCode.Reference;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The calls of Akka Typed behind which it draws real chance, or reads the real clock. */
+final class AkkaUse {
+
+    private static final String TYPED = "akka/actor/typed/";
+
+    private AkkaUse() {}
+
+    /**
+     * What to write in place of such a call; empty for any other.
+     *
+     * @param all that the test reaches
+     */
+    static Optional<String> remedy(Reference call, List<Reference> all) {
+        if (!call.owner().startsWith(TYPED)) {
+            return Optional.empty();
+        }
+        if (calls(call, "withRandomRouting")) {
+            return Optional.of("take withRoundRobinRouting");
+        }
+        if (call.owner().endsWith("/Routers") && calls(call, "group") && !isRouted(call, all)) {
+            return Optional.of("a group routes at random; add withRoundRobinRouting");
+        }
+        if (calls(call, "restartWithBackoff") && !call.isAfterZero()) {
+            return Optional.of("its jitter is real chance; write 0.0 for the random factor");
+        }
+        return calls(call, "withLimit")
+                ? Optional.of("its window is real time; count restarts in the actor")
+                : Optional.empty();
+    }
+
+    /** Whether the same source file tells a group router how to route. */
+    private static boolean isRouted(Reference group, List<Reference> all) {
+        String file = group.place().substring(0, group.place().lastIndexOf(':') + 1);
+        return all.stream()
+                .filter(call -> call.place().startsWith(file))
+                .filter(call -> call.owner().equals(TYPED + "javadsl/GroupRouter"))
+                .anyMatch(call -> calls(call, "withRoundRobinRouting")
+                        || calls(call, "withConsistentHashingRouting"));
+    }
+
+    private static boolean calls(Reference call, String method) {
+        return call.method().startsWith(method + "(");
+    }
+}

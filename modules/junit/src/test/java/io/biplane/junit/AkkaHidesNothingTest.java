@@ -1,0 +1,249 @@
+package io.biplane.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Routers;
+import akka.actor.typed.receptionist.ServiceKey;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+
+import io.biplane.junit.sim.SimClock;
+import io.biplane.kernel.sim.HostSpec;
+import io.biplane.kernel.sim.Simulation;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** What Akka catches fails a test all the same, and its chance, time and threads stay outside. */
+class AkkaHidesNothingTest {
+    private static final ServiceKey<String> KEY = ServiceKey.create(String.class, "worker");
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @TempDir
+    Path folder;
+
+    static class Cases {
+        private static Behavior<String> doing(Runnable work) {
+            return Behaviors.receiveMessage(message -> {
+                work.run();
+                return Behaviors.same();
+            });
+        }
+
+        private static ActorSystem<String> told(
+                Simulation simulation, SimClock clock, Behavior<String> child) {
+            ActorSystem<String> system = simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(host -> Behaviors.setup(context -> {
+                        context.spawn(child, "child").tell("go");
+                        return Behaviors.empty();
+                    }));
+            clock.run("1s");
+            return system;
+        }
+
+        private static Behavior<String> stopping(Behavior<String> behavior) {
+            return Behaviors.supervise(behavior)
+                    .onFailure(
+                            Throwable.class, SupervisorStrategy.stop().withLoggingEnabled(false));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void atStop(Simulation simulation, SimClock clock) {
+            told(
+                    simulation,
+                    clock,
+                    Behaviors.receive(String.class)
+                            .onAnyMessage(message -> Behaviors.stopped())
+                            .onSignal(PostStop.class, stop -> fail("seen at the stop"))
+                            .build());
+        }
+
+        @BiplaneTest(seeds = 1)
+        void scheduled(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            system.scheduler()
+                    .scheduleOnce(
+                            SECOND, () -> fail("seen by the task"), system.executionContext());
+            clock.run("2s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void wrapped(Simulation simulation, SimClock clock) {
+            told(simulation, clock, stopping(doing(() -> {
+                throw new IllegalStateException(
+                        "as a recovery does", new AssertionError("seen within"));
+            })));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void bug(Simulation simulation, SimClock clock) {
+            told(simulation, clock, doing(() -> new ArrayList<String>().get(0)));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void supervisedBug(Simulation simulation, SimClock clock) {
+            told(simulation, clock, stopping(doing(() -> new ArrayList<String>().get(0))));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void randomPool(Simulation simulation, SimClock clock) {
+            told(simulation, clock, Routers.pool(2, doing(() -> {})).withRandomRouting());
+        }
+
+        @BiplaneTest(seeds = 1)
+        void group(Simulation simulation, SimClock clock) {
+            told(simulation, clock, Routers.group(KEY));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void groupInTurn(Simulation simulation, SimClock clock) {
+            told(simulation, clock, Routers.group(KEY).withRoundRobinRouting());
+        }
+
+        @BiplaneTest(seeds = 1)
+        void jitter(Simulation simulation, SimClock clock) {
+            SupervisorStrategy.restartWithBackoff(SECOND, SECOND, 0.2);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void noJitter(Simulation simulation, SimClock clock) {
+            SupervisorStrategy.restartWithBackoff(SECOND, SECOND, 0);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void limit(Simulation simulation, SimClock clock) {
+            SupervisorStrategy.restart().withLimit(2, SECOND);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void timeout(Simulation simulation, SimClock clock) {
+            new CompletableFuture<String>().orTimeout(1, TimeUnit.SECONDS);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void commonPool(Simulation simulation, SimClock clock) {
+            new CompletableFuture<String>().thenRunAsync(() -> {});
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void simulatedPool(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            CompletableFuture<String> made =
+                    CompletableFuture.supplyAsync(() -> "made", system.executionContext());
+            clock.await(made::isDone).within("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void ownDispatcher(Simulation simulation, SimClock clock) {
+            runsHere(simulation, clock, ConfigFactory.empty());
+        }
+
+        @BiplaneTest(seeds = 1)
+        void loadedConfig(Simulation simulation, SimClock clock) {
+            runsHere(simulation, clock, ConfigFactory.load());
+        }
+
+        private static void runsHere(Simulation simulation, SimClock clock, Config defaults) {
+            Config config = ConfigFactory.parseString(
+                            "db { type = PinnedDispatcher, executor = thread-pool-executor }")
+                    .withFallback(defaults);
+            List<Thread> threads = new ArrayList<>();
+            Behavior<String> worker = doing(() -> threads.add(Thread.currentThread()));
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.setup(context -> {
+                                context.scheduleOnce(
+                                        Duration.ofHours(1),
+                                        context.spawn(
+                                                worker, "db", DispatcherSelector.fromConfig("db")),
+                                        "go");
+                                return Behaviors.empty();
+                            }),
+                            config);
+            clock.run("2h");
+            assertThat(threads).containsExactly(Thread.currentThread());
+        }
+
+        @BiplaneTest(seeds = 1)
+        void waits(Simulation simulation, SimClock clock) throws Exception {
+            new CompletableFuture<String>().get();
+        }
+    }
+
+    private List<String> messages(String name) {
+        return Launched.run(
+                        DiscoverySelectors.selectMethod(
+                                Cases.class,
+                                Arrays.stream(Cases.class.getDeclaredMethods())
+                                        .filter(method -> method.getName().equals(name))
+                                        .findFirst()
+                                        .orElseThrow()),
+                        folder)
+                .messages();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "atStop,     seen at the stop",
+        "scheduled,  seen by the task",
+        "wrapped,    as a recovery does",
+        "bug,        IndexOutOfBoundsException at AkkaHidesNothingTest.java",
+        "randomPool, PoolRouter.withRandomRouting: take withRoundRobinRouting",
+        "group,      Routers.group: a group routes at random",
+        "jitter,     SupervisorStrategy.restartWithBackoff: its jitter is real chance",
+        "limit,      RestartSupervisorStrategy.withLimit: its window is real time",
+        "timeout,    CompletableFuture.orTimeout",
+        "commonPool, CompletableFuture.thenRunAsync"
+    })
+    void it_fails(String name, String told) {
+        assertThat(messages(name)).singleElement().asString().contains(told);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "supervisedBug",
+                "groupInTurn",
+                "noJitter",
+                "simulatedPool",
+                "ownDispatcher",
+                "loadedConfig"
+            })
+    void it_holds(String name) {
+        assertThat(messages(name)).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_test_that_waits_for_a_future_is_told_so() {
+        assertThat(messages("waits")).singleElement().asString().contains("waits for a future");
+    }
+}

@@ -1,0 +1,58 @@
+package io.biplane.testbed.runner.own;
+
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Operations of a user's workload that the server has refused for what their statements say. No
+ * fault does that, and a checker that never sees them succeed holds for nothing.
+ */
+public final class WrongStatements {
+
+    /** Source: PostgreSQL's classes of errors: syntax and names, and what is not supported. */
+    private static final List<String> CLASSES = List.of("42", "0A");
+
+    /** A step may drop a table, or revoke a privilege, for a while. */
+    private static final List<String> PASSING = List.of("42P01", "42501");
+
+    private WrongStatements() {}
+
+    /** A broken check if a load has such an operation, with the first error. */
+    public static Optional<CheckResult> of(LoadSpec load, List<HistoryEvent> history) {
+        if (!(load.workload() instanceof WorkloadSpec.Own)) {
+            return Optional.empty();
+        }
+        List<HistoryEvent> events = history.stream()
+                .filter(event -> event.load().equals(load.name()))
+                .toList();
+        Set<String> served = events.stream()
+                .filter(event -> event.type() == HistoryEvent.Type.OK)
+                .map(HistoryEvent::f)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return events.stream()
+                .filter(event -> CLASSES.stream().anyMatch(event.error()::startsWith))
+                .filter(event -> !served.contains(event.f())
+                        || PASSING.stream().noneMatch(event.error()::startsWith))
+                .findFirst()
+                .map(event -> new CheckResult(
+                        "statements(" + load.name() + ")",
+                        CheckResult.Kind.ALWAYS,
+                        Outcome.BROKEN,
+                        "'" + event.f() + "' is refused: " + event.error()
+                                + "; mend it, or say by unless(…) that this is an answer",
+                        OptionalLong.of(event.atNanos()),
+                        Optional.empty(),
+                        event.f(),
+                        load.position()));
+    }
+}
