@@ -30,7 +30,7 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     # A line with draws of other seeds is of a swarm that explores: its seed alone is another run.
     known=$(awk -F '\t' 'NF > 1 && NF < 4 || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | sort -nu | paste -s -d , -)
     tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 { print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
-        "biplane shrink", $3, "--seed", $1, "--swarm --draws-of", $4 }'
+        "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm --draws-of", $4 }'
 fi
 
 floors=--gate

@@ -96,7 +96,7 @@ record TrialResult(
         TrialResult own = thrown(test, seed, Optional.empty(), thrown);
         List<VariantResult> variants = new ArrayList<>(result.variants());
         VariantResult last = variants.remove(variants.size() - 1);
-        variants.add(last.with(own.asCheck(test, last)));
+        variants.add(last.endedBy(own.asCheck(test, last)));
         Optional<RunResult> told = Optional.of(RunResult.of(result.header(), variants));
         String label = last.variant().label();
         String detail = (label.isEmpty() ? "" : label + ": ") + own.detail;

@@ -19,6 +19,7 @@ import java.util.SortedMap;
  * @param others how many futures failed in another way, and so count as not failed
  * @param turn where that share rises most
  * @param replay the command that shows each event between the two moments
+ * @param keepsSteps whether the file is not known, so that all futures have the run's own steps
  */
 record Blame(
         FailureClass failure,
@@ -26,7 +27,8 @@ record Blame(
         SortedMap<FailureClass, Integer> others,
         Bisection.Turn turn,
         Around around,
-        String replay) {
+        String replay,
+        boolean keepsSteps) {
     private static final int BAR = 30;
     /** A run that fails so often from the beginning needs no bad luck. Our choice. */
     private static final double BOUND_TO = 0.9;
@@ -68,13 +70,19 @@ record Blame(
                 turn.after().atNanos() / 1e9,
                 100 * turn.before().probability(),
                 100 * turn.after().probability());
+        String kept = keepsSteps
+                ? "; the steps were not drawn anew, as the run's file is gone or was changed: blame that file, with the run's seed and flags"
+                : "";
+        if (isBound() && keepsSteps) {
+            return "with these steps it fails from the beginning" + kept;
+        }
         if (isBound()) {
             return "there is no way back from the beginning: it fails whatever is drawn; what that"
                     + " takes is found by biplane shrink";
         }
         return turn.isClear()
-                ? "point of no return: " + change
-                : "no moment stands out; " + change + ", which may be chance";
+                ? "point of no return: " + change + kept
+                : "no moment stands out; " + change + ", which may be chance" + kept;
     }
 
     void write(JsonGenerator json) throws IOException {

@@ -4,6 +4,7 @@ import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.OutFile;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
@@ -109,9 +110,7 @@ public final class BlameCommand implements Callable<Integer> {
     public Integer call() {
         Blaming.Means means = means();
         try (Interruption.Polling polling = environment.interruption().poll()) {
-            Failing failing = Files.isDirectory(target)
-                    ? Failing.inFolder(target, "blame")
-                    : Failing.ofFile(scenarioFlags.load(target, environment));
+            Failing failing = Failing.of(target, "blame", scenarioFlags, environment);
             Path picture = picture(failing);
             String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
@@ -159,12 +158,7 @@ public final class BlameCommand implements Callable<Integer> {
     private Path picture(Failing failing) {
         Path path = out.orElseGet(
                 () -> Path.of(failing.file().name() + "-s" + failing.file().seed() + "-blame.svg"));
-        Path folder = path.toAbsolutePath().getParent();
-        if (Files.isDirectory(path)
-                || !Files.isDirectory(folder)
-                || !Files.isWritable(Files.exists(path) ? path : folder)) {
-            throw CommandFailure.usage("cannot write " + path + "; name another file with --out");
-        }
+        OutFile.check("--out", path, ".svg");
         return path;
     }
 

@@ -73,7 +73,10 @@ final class Blaming {
                 means.moments()));
         Scenario scenario = needed(baseline);
         Rewritten written = new Rewritten(
-                scenario, failing.source(), baseline.scenario().variant().label());
+                scenario,
+                failing.source(),
+                baseline.scenario().variant().label(),
+                baseline.judged().fired());
         BooleanSupplier over = () -> environment.interruption().isRequested()
                 || environment.nanos().getAsLong() - startedAt > means.budgetNanos();
         Bisection bisection = new Bisection(baseline.endNanos(), means.futures());
@@ -110,7 +113,8 @@ final class Blaming {
                         others,
                         bisection.turn(),
                         around,
-                        replay(named, bisection.turn())),
+                        replay(named, bisection.turn()),
+                        written.file().isEmpty()),
                 !over.getAsBoolean());
     }
 

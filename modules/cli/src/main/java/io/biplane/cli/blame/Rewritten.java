@@ -1,10 +1,12 @@
 package io.biplane.cli.blame;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunRequest.Reseeding;
 
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * A run's scenario, of which what the file leaves to chance is drawn anew from a moment on. What
@@ -20,17 +23,77 @@ import java.util.Set;
  * @param scenario of the run, as far as it is needed
  * @param file where steps are drawn from; empty when all that is known is what was drawn
  * @param variant of the file, by its label
+ * @param fired what the run's steps did
  */
-record Rewritten(Scenario scenario, Optional<ScenarioFile> file, String variant) {
+record Rewritten(
+        Scenario scenario, Optional<ScenarioFile> file, String variant, List<FaultWindow> fired) {
+
+    /**
+     * Seeds that are tried for one in which no step comes before the moment that the run had still
+     * ahead. Our choice: enough for one chance in fifty.
+     */
+    private static final int DRAWS_MAX = 200;
+
     long seed() {
         return scenario.seed();
     }
 
     /** The scenario with the steps of another seed from the moment on. */
     Scenario from(Reseeding reseeding) {
-        return file.flatMap(drawn -> drawn(drawn, reseeding.seed()))
-                .map(other -> with(steps(other.timeline(), reseeding.atNanos())))
+        long fromNanos = reseeding.atNanos();
+        if (file.isEmpty()) {
+            return scenario;
+        }
+        SimRandom seeds = new SimRandom(reseeding.seed(), "blame.steps");
+        return LongStream.iterate(reseeding.seed(), seed -> seeds.nextLong(Integer.MAX_VALUE))
+                .limit(DRAWS_MAX)
+                .mapToObj(seed -> drawn(file.get(), seed))
+                .flatMap(Optional::stream)
+                .filter(other ->
+                        other.timeline().stream().noneMatch(step -> isTooEarly(step, fromNanos)))
+                .findFirst()
+                .map(other -> with(steps(other.timeline(), fromNanos)))
                 .orElse(scenario);
+    }
+
+    private boolean isTooEarly(TimelineStep other, long fromNanos) {
+        return at(other).filter(nanos -> nanos < fromNanos).isPresent()
+                && namesake(other, scenario.timeline())
+                        .filter(own -> !isPast(own, fromNanos))
+                        .isPresent();
+    }
+
+    /** The same step as another seed has it; firings of a repeated one have no such. */
+    private static Optional<TimelineStep> namesake(TimelineStep step, List<TimelineStep> among) {
+        return among.stream()
+                .filter(other -> other.id().equals(step.id()) && step.id().equals(step.group()))
+                .findFirst();
+    }
+
+    private boolean isPast(TimelineStep own, long fromNanos) {
+        return at(own).map(nanos -> nanos < fromNanos)
+                .orElseGet(() -> hasFired(own.id(), fromNanos));
+    }
+
+    private boolean hasFired(String idOrGroup, long beforeNanos) {
+        List<String> ids =
+                scenario.steps(idOrGroup).stream().map(TimelineStep::id).toList();
+        return fired.stream()
+                .anyMatch(
+                        window -> ids.contains(window.step()) && window.fromNanos() < beforeNanos);
+    }
+
+    /** A step that waits for something; a delay that may be running already stays. */
+    private TimelineStep redrawn(TimelineStep own, TimelineStep other, long fromNanos) {
+        boolean isAhead = own.trigger() instanceof StepTrigger.After after
+                && !hasFired(after.stepId(), fromNanos);
+        return new TimelineStep(
+                own.id(),
+                own.group(),
+                (isAhead ? other : own).trigger(),
+                other.verb(),
+                other.forNanos(),
+                own.position());
     }
 
     /** Empty when what the seed draws cannot happen. */
@@ -48,15 +111,20 @@ record Rewritten(Scenario scenario, Optional<ScenarioFile> file, String variant)
         List<TimelineStep> steps = new ArrayList<>();
         Set<String> ids = new LinkedHashSet<>();
         for (TimelineStep own : scenario.timeline()) {
-            if (at(own).filter(nanos -> nanos >= fromNanos).isEmpty()) {
+            if (isPast(own, fromNanos)) {
                 steps.add(own);
-                ids.add(own.id());
+            } else if (at(own).isEmpty()) {
+                steps.add(namesake(own, others)
+                        .map(other -> redrawn(own, other, fromNanos))
+                        .orElse(own));
             }
         }
+        steps.forEach(step -> ids.add(step.id()));
         for (TimelineStep other : others) {
-            if (at(other)
-                    .filter(nanos -> nanos >= fromNanos && nanos < scenario.horizonNanos())
-                    .isPresent()) {
+            if (namesake(other, steps).isEmpty()
+                    && at(other)
+                            .filter(nanos -> nanos >= fromNanos && nanos < scenario.horizonNanos())
+                            .isPresent()) {
                 String id = free(other, ids);
                 ids.add(id);
                 steps.add(new TimelineStep(

@@ -209,8 +209,8 @@ final class ExplainCommand implements Callable<Integer> {
         if (Narrator.isBehind(nanos, endNanos)) {
             throw CommandFailure.usage(String.format(
                     Locale.ROOT,
-                    "--at: %1$s lies outside the run, which goes from 0s to %2$.3fs; of a recovery"
-                            + " behind its horizon there are events alone:"
+                    "--at: %1$s lies outside the run, which goes from 0s to %2$.3fs; if it has a recovery"
+                            + " behind its horizon, there are events of that alone:"
                             + " biplane replay %3$s --step --from %1$s",
                     at.orElseThrow(),
                     endNanos / 1e9,

@@ -103,6 +103,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ExitCode replaySession() {
+        scenarioFlags.refuseFor(target);
         Stepping.through(environment, consoleFlags.style(environment), this::replaySession);
         return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
@@ -128,14 +129,22 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ExitCode replayRun() throws InvalidScenario {
+        scenarioFlags.refuseFor(target);
         RunDirectory past = RunDirectory.read(target);
         if (inspectFlags.isWanted()) {
             return inspect(past.file(), past.line().overrides());
         }
+        // Before the replay becomes the store's latest.
+        Checkpoints recorded = checkpoints();
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
         try {
             RunResult result = runner.run(past.file(), past.line().overrides());
-            return compare(past.line(), result, () -> parting(runner.checkpoints()));
+            return compare(
+                    past.line(),
+                    result,
+                    () -> recorded.partingFrom(runner.checkpoints())
+                            .map(where -> "; " + where)
+                            .orElse(""));
         } catch (RuntimeException failure) {
             ReplayDiverged diverged = ReplayDiverged.in(failure).orElseThrow(() -> failure);
             throw new ReplayDiverged(diverged.getMessage() + otherBuild(past.line()));
@@ -152,17 +161,17 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ExitCode inspect(ScenarioFile file, List<String> again) throws InvalidScenario {
+        if (runFlags.isJson()) {
+            throw CommandFailure.usage("--format json prints the results of a whole run, and with"
+                    + " --until or --step there are none; leave one of them out");
+        }
         RunHeader header = ScenarioRunner.header(file, again);
         return new Inspector(environment, runFlags, consoleFlags, inspectFlags).run(header);
     }
 
-    /** Where the run left the recorded one, as far as its folder says. */
-    private String parting(Checkpoints now) {
+    private Checkpoints checkpoints() {
         try {
-            return Checkpoints.read(target)
-                    .partingFrom(now)
-                    .map(where -> "; " + where)
-                    .orElse("");
+            return Checkpoints.read(target);
         } catch (IOException unreadable) {
             throw CommandFailure.of("cannot read the run in " + target, unreadable);
         }

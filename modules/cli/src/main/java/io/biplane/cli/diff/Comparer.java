@@ -38,13 +38,15 @@ final class Comparer {
      *
      * @return empty when all events are the same
      */
-    Optional<Parting> compare(Variant first, Variant second) {
+    Optional<Parting> compare(Variant first, Variant second, Course.Likeness likeness) {
         Meeting meeting = new Meeting();
         ScenarioEngine engine = environment.engine().get();
         // Each has to have a thread: they wait for each other.
         try (VariantThreads threads = VariantThreads.of(2)) {
-            FutureTask<Read> one = new FutureTask<>(() -> read(engine, first, meeting));
-            FutureTask<Read> other = new FutureTask<>(() -> read(engine, second, meeting));
+            FutureTask<Read> one =
+                    new FutureTask<>(() -> read(engine, first, new Course(meeting, likeness)));
+            FutureTask<Read> other =
+                    new FutureTask<>(() -> read(engine, second, new Course(meeting, likeness)));
             threads.executor().execute(one);
             threads.executor().execute(other);
             Read read = VariantThreads.result(one);
@@ -70,8 +72,7 @@ final class Comparer {
         }
     }
 
-    private Read read(ScenarioEngine engine, Variant variant, Meeting meeting) {
-        Course course = new Course(meeting);
+    private Read read(ScenarioEngine engine, Variant variant, Course course) {
         Side side = variant.side();
         RunHeader header =
                 new RunHeader(List.of(variant.scenario()), side.file().file(), buildId, List.of());

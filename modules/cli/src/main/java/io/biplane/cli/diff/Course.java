@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
+import io.biplane.report.console.TraceLine;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunObserver;
 
@@ -29,8 +30,19 @@ final class Course implements RunObserver {
     /** The run's zero on its simulation's clock. */
     private Optional<Long> zeroNanos = Optional.empty();
 
-    Course(Meeting meeting) {
+    private final Likeness likeness;
+
+    /** What two events have to have in common. */
+    enum Likeness {
+        /** Time, actor and kind of message, as the trace's digest has them. */
+        DIGEST,
+        /** What {@code replay --step} shows of them, which takes much longer to find. */
+        CONTENT
+    }
+
+    Course(Meeting meeting, Likeness likeness) {
         this.meeting = meeting;
+        this.likeness = likeness;
     }
 
     @Override
@@ -56,7 +68,8 @@ final class Course implements RunObserver {
     private void read(TraceEvent event, Simulation simulation) {
         recent.add(new Seen(count, simulation.eventCount(), event));
         int place = (int) (count % Meeting.STRETCH);
-        digests[place] = simulation.trace().digest();
+        digests[place] = simulation.trace().digest()
+                + (likeness == Likeness.CONTENT ? TraceLine.content(event).hashCode() : 0);
         count++;
         if (place == Meeting.STRETCH - 1 && meeting.isTogether()) {
             meeting.compare(digests.clone(), count - Meeting.STRETCH);

@@ -96,10 +96,14 @@ public final class DiffCommand implements Callable<Integer> {
         Side another = Files.isDirectory(other)
                 ? Side.ofRun(other, buildId)
                 : Side.ofFile(scenarioFlags.load(other, environment), flags);
-        List<Parting> partings = isKnownToBeEqual(one, another)
+        List<TextDifference.Line> scenarios = TextDifference.of(one.text(), another.text());
+        List<Parting> partings = scenarios.isEmpty() && isKnownToBeEqual(one, another)
                 ? List.of()
-                : partings(pairs(one, another), new Comparer(environment, buildId));
-        print(partings, TextDifference.of(one.text(), another.text()));
+                : partings(
+                        pairs(one, another),
+                        new Comparer(environment, buildId),
+                        !scenarios.isEmpty());
+        print(partings, scenarios);
         return partings.isEmpty() ? ExitCode.OK : ExitCode.BROKEN;
     }
 
@@ -109,25 +113,35 @@ public final class DiffCommand implements Callable<Integer> {
         return digests.isPresent() && digests.equals(another.recorded().map(ReplayLine::digests));
     }
 
-    /** The variants that are held against each other: by name, or the only ones. */
+    /**
+     * The variants that are held against each other: by name, and the rest in their order. A single
+     * one needs its namesake alone.
+     */
     private static List<List<Variant>> pairs(Side one, Side another) throws InvalidScenario {
         List<Variant> first = variants(one);
         List<Variant> second = variants(another);
-        if (first.size() == 1 && second.size() == 1) {
-            return List.of(List.of(first.get(0), second.get(0)));
+        List<String> common =
+                labels(first).stream().filter(labels(second)::contains).toList();
+        boolean isSingle = common.size() == 1 && Math.min(first.size(), second.size()) == 1;
+        if (first.size() != second.size() && !isSingle) {
+            throw CommandFailure.usage("the two have other variants: " + labels(first) + " and "
+                    + labels(second) + "; leave one of each with --set");
         }
+        List<Variant> rest = new ArrayList<>(second);
+        rest.removeIf(variant -> common.contains(label(variant)));
         List<List<Variant>> pairs = new ArrayList<>();
         for (Variant variant : first) {
-            String label = variant.scenario().variant().label();
-            second.stream()
-                    .filter(other -> other.scenario().variant().label().equals(label))
-                    .forEach(other -> pairs.add(List.of(variant, other)));
-        }
-        if (pairs.isEmpty()) {
-            throw CommandFailure.usage("the two have no variant in common: " + labels(first)
-                    + " and " + labels(second) + "; leave one of each with --set");
+            if (common.contains(label(variant))) {
+                pairs.add(List.of(variant, second.get(labels(second).indexOf(label(variant)))));
+            } else if (!rest.isEmpty() && first.size() == second.size()) {
+                pairs.add(List.of(variant, rest.remove(0)));
+            }
         }
         return pairs;
+    }
+
+    private static String label(Variant variant) {
+        return variant.scenario().variant().label();
     }
 
     private static List<Variant> variants(Side side) throws InvalidScenario {
@@ -140,12 +154,12 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     private static List<String> labels(List<Variant> variants) {
-        return variants.stream()
-                .map(variant -> variant.scenario().variant().label())
-                .toList();
+        return variants.stream().map(DiffCommand::label).toList();
     }
 
-    private List<Parting> partings(List<List<Variant>> pairs, Comparer comparer) {
+    /** @param mayDifferInContent whether equal digests leave open what the messages say */
+    private List<Parting> partings(
+            List<List<Variant>> pairs, Comparer comparer, boolean mayDifferInContent) {
         List<Parting> partings = new ArrayList<>();
         for (List<Variant> pair : pairs) {
             environment
@@ -153,7 +167,11 @@ public final class DiffCommand implements Callable<Integer> {
                     .print("biplane: running " + pair.get(0).side().name() + " and "
                             + pair.get(1).side().name() + " until they part\n");
             environment.err().flush();
-            comparer.compare(pair.get(0), pair.get(1)).ifPresent(partings::add);
+            comparer.compare(pair.get(0), pair.get(1), Course.Likeness.DIGEST)
+                    .or(() -> mayDifferInContent
+                            ? comparer.compare(pair.get(0), pair.get(1), Course.Likeness.CONTENT)
+                            : Optional.empty())
+                    .ifPresent(partings::add);
         }
         return partings;
     }

@@ -2,6 +2,7 @@ package io.biplane.cli.failover;
 
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.OutFile;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
@@ -110,10 +111,17 @@ public final class FailoverCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--failures " + failures + " is not between 1 and " + FAILURES_MAX);
         }
+        if (jobs < 1) {
+            throw CommandFailure.usage("--jobs has to be 1 or more, is " + jobs);
+        }
         List<Failure> failing = Kinds.among(Failure.values(), only);
         List<Departure> going = Kinds.among(Departure.values(), only);
-        csv.ifPresent(file -> checkWritable("--csv", file));
-        out.ifPresent(file -> checkWritable("--out", file));
+        csv.ifPresent(file -> OutFile.check("--csv", file, ".csv"));
+        out.ifPresent(file -> OutFile.check("--out", file, ".html"));
+        if (csv.isPresent()
+                && csv.map(FailoverCommand::whole).equals(out.map(FailoverCommand::whole))) {
+            throw CommandFailure.usage("--csv and --out name the same file; name two");
+        }
         FailoverTable ranges = new FailoverTable();
         DepartureTable clients = new DepartureTable();
         try (Interruption.Polling polling = environment.interruption().poll();
@@ -256,14 +264,8 @@ public final class FailoverCommand implements Callable<Integer> {
         return new RunHeader(file.scenarios(runSeed), file.file(), BuildId.version(), List.of());
     }
 
-    /** Found out before anything takes time. */
-    private static void checkWritable(String flag, Path file) {
-        Path folder = file.toAbsolutePath().getParent();
-        if (Files.isDirectory(file)
-                || !Files.isDirectory(folder)
-                || !Files.isWritable(Files.exists(file) ? file : folder)) {
-            throw CommandFailure.usage("cannot write " + file + "; name another file with " + flag);
-        }
+    private static Path whole(Path file) {
+        return file.toAbsolutePath().normalize();
     }
 
     private static void write(Path file, String text) {

@@ -30,6 +30,10 @@ public final class Kinds implements Iterable<String> {
      */
     static <E extends Enum<E>> List<E> among(E[] kinds, List<String> words) {
         List<String> known = all();
+        if (words.isEmpty()) {
+            throw CommandFailure.usage(
+                    "--only names no kind; there are " + String.join(", ", known));
+        }
         for (String word : words) {
             if (!known.contains(word.toLowerCase(Locale.ROOT))) {
                 throw CommandFailure.usage(
@@ -39,6 +43,7 @@ public final class Kinds implements Iterable<String> {
         return words.stream()
                 .flatMap(word ->
                         Arrays.stream(kinds).filter(kind -> word(kind).equalsIgnoreCase(word)))
+                .distinct()
                 .toList();
     }
 

@@ -105,6 +105,20 @@ public final class ScenarioFlags {
         return seed.isPresent();
     }
 
+    /**
+     * A past run is made again as it was.
+     *
+     * @throws CommandFailure when a flag would change it
+     */
+    public void refuseFor(Path past) {
+        List<String> flags = new ArrayList<>(again());
+        seed.ifPresent(number -> flags.add(0, "--seed " + number));
+        if (!flags.isEmpty()) {
+            throw CommandFailure.usage(String.join(" ", flags) + " changes a file, and " + past
+                    + " is a past run; name its scenario file");
+        }
+    }
+
     /** Has files read, and checked, with a seed that no flag of these names. */
     public void readWith(long other) {
         seed = Optional.of(other);

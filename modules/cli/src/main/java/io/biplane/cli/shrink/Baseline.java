@@ -15,7 +15,9 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
@@ -182,6 +184,23 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         && OF_MANY.contains(ofLoad.metric()));
     }
 
+    /**
+     * Ids of the statements up to one whose demand is what failed; none for another failure.
+     * Without those that made its rows it would fail for that reason alone.
+     */
+    List<String> demandedOf() {
+        List<String> statements = new ArrayList<>();
+        for (FaultWindow window : judged.fired()) {
+            if (scenario.steps(window.step()).get(0).verb() instanceof AdminVerb.Sql) {
+                statements.add(window.step());
+                if (failure.name().equals("step " + window.step())) {
+                    return statements;
+                }
+            }
+        }
+        return List.of();
+    }
+
     /** How much there is until the failure is over. */
     public Size size() {
         return Size.of(scenario, endNanos());
@@ -198,6 +217,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         variant.checks().stream()
                                 .filter(found -> found.outcome() == Outcome.BROKEN)
                                 .filter(found -> found.name().equals(failure.name()))
+                                // How a step went is known at the end, and told with its beginning.
+                                .filter(found -> !found.name().startsWith("strict "))
                                 .flatMapToLong(found -> found.atNanos().stream())
                                 .filter(at -> at > 0)));
         long end = judged.run().isStopped()

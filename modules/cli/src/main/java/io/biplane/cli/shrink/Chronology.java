@@ -146,7 +146,9 @@ final class Chronology implements RunObserver {
 
     @Override
     public void change(long atNanos, String host, StateChange change) {
+        // What the recovery behind the horizon does has led to nothing.
         NotableChange.text(change)
+                .filter(text -> atNanos <= scenario.horizonNanos())
                 .ifPresent(
                         text -> changes.add(new Sentence(atNanos, Sentences.change(host, text))));
     }

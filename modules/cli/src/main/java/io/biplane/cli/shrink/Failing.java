@@ -1,6 +1,8 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.flags.ScenarioFlags;
+import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunDirectory;
@@ -10,10 +12,13 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.api.ShellWord;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is known to fail, or thought to.
@@ -28,7 +33,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
      * @param line what identifies it
      * @param verb of that command, such as {@code blame}
      */
-    public record Recorded(ReplayLine line, String verb) {
+    public record Recorded(Path folder, ReplayLine line, String verb) {
         private void check(int variant, String digest, String buildId) {
             List<String> digests = line.wholeDigests();
             if (digests.size() <= variant || digests.get(variant).equals(digest)) {
@@ -52,6 +57,21 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
         }
     }
 
+    /**
+     * What a command is given: a file with its flags, or the folder of a run.
+     *
+     * @param verb of that command, for what it tells its user
+     */
+    public static Failing of(
+            Path target, String verb, ScenarioFlags flags, CliEnvironment environment)
+            throws InvalidScenario, IOException {
+        if (!Files.isDirectory(target)) {
+            return ofFile(flags.load(target, environment));
+        }
+        flags.refuseFor(target);
+        return inFolder(target, verb);
+    }
+
     /** A file with its seed. */
     public static Failing ofFile(ScenarioFile file) {
         return new Failing(file, Optional.empty());
@@ -62,28 +82,36 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
      *
      * @param verb of the command that asks, for what it tells its user
      */
-    public static Failing inFolder(Path folder, String verb) throws InvalidScenario, IOException {
+    private static Failing inFolder(Path folder, String verb) throws InvalidScenario, IOException {
         Optional<ScenarioFile> crashed = RunDirectory.ofCrash(folder);
         if (crashed.isPresent()) {
             return ofFile(crashed.get());
         }
         RunDirectory past = RunDirectory.read(folder);
-        return new Failing(past.file(), Optional.of(new Recorded(past.line(), verb)));
+        return new Failing(
+                past.file(), Optional.of(new Recorded(folder.toRealPath(), past.line(), verb)));
     }
 
     /**
      * The file that leaves to chance what was drawn for this run. That of a past run is known as
-     * long as it is where it was and makes the same run without flags.
+     * long as it is where it was and makes the same run without flags. Its path is taken from here,
+     * and from each folder above the run's, of which one is where that was begun.
      */
     public Optional<ScenarioFile> source() {
         if (recorded.isEmpty()) {
             return Optional.of(file);
         }
+        return Stream.concat(
+                        Stream.of(Path.of("")),
+                        Stream.iterate(recorded.get().folder(), Objects::nonNull, Path::getParent))
+                .flatMap(from -> sourceAt(from.resolve(file.file())).stream())
+                .findFirst();
+    }
+
+    private Optional<ScenarioFile> sourceAt(Path path) {
         long seed = file.seed();
         try {
-            ScenarioFile source =
-                    ScenarioFile.load(Path.of(file.file()), Overrides.NONE.withSeed(seed));
-            return Optional.of(source)
+            return Optional.of(ScenarioFile.load(path, Overrides.NONE.withSeed(seed)))
                     .filter(same -> same.expanded(seed).equals(file.expanded(seed)));
         } catch (IOException | InvalidScenario goneOrChanged) {
             return Optional.empty();

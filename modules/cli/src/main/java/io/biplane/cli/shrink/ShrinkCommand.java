@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -86,9 +85,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             throw CommandFailure.usage("--jobs has to be 1 or more, is " + threads);
         }
         try (Interruption.Polling polling = environment.interruption().poll()) {
-            Failing failing = Files.isDirectory(target)
-                    ? Failing.inFolder(target, "shrink")
-                    : Failing.ofFile(scenarioFlags.load(target, environment));
+            Failing failing = Failing.of(target, "shrink", scenarioFlags, environment);
             Result result = new Result(out.orElseGet(failing::defaultOut), target);
             String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);

@@ -35,6 +35,9 @@ final class Shrinker {
     private final Judge judge;
     private final Trials trials;
     private final Consumer<Tree> smaller;
+    /** Ids of steps that stay whatever is tried. */
+    private final List<String> statements = new ArrayList<>();
+
     /** The smallest file so far that fails as wanted. */
     private Tree best;
 
@@ -57,6 +60,7 @@ final class Shrinker {
      * @param baseline how the file given failed
      */
     Tree shrink(Baseline baseline) {
+        statements.addAll(baseline.demandedOf());
         Tree plain = baseline.plain(judge);
         Tree cut = Cuts.until(plain, baseline.endNanos());
         Tree named = DrawnNodes.written(plain, baseline, judge);
@@ -146,13 +150,26 @@ final class Shrinker {
 
     /** Goes on with the first that fails as wanted. */
     private OptionalInt firstOf(List<Tree> candidates) {
-        OptionalInt failing =
-                trials.firstFailing(candidates.stream().map(Shrinker::text).toList());
+        List<Integer> places = IntStream.range(0, candidates.size())
+                .filter(place -> hasStatements(candidates.get(place)))
+                .boxed()
+                .toList();
+        OptionalInt failing = trials
+                .firstFailing(places.stream()
+                        .map(place -> text(candidates.get(place)))
+                        .toList())
+                .stream()
+                .map(places::get)
+                .findFirst();
         failing.ifPresent(index -> {
             best = candidates.get(index);
             smaller.accept(best);
         });
         return failing;
+    }
+
+    private boolean hasStatements(Tree file) {
+        return Cuts.ids(file).containsAll(statements);
     }
 
     /**

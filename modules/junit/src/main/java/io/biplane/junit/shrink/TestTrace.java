@@ -45,14 +45,16 @@ public final class TestTrace {
      */
     public String nextEnd() {
         endCount++;
-        return ends().get(endCount - 1);
+        return endId(endCount);
     }
 
     /** The ids of those so far. */
     public List<String> ends() {
-        return IntStream.rangeClosed(1, endCount)
-                .mapToObj(number -> "end-" + number)
-                .toList();
+        return IntStream.rangeClosed(1, endCount).mapToObj(TestTrace::endId).toList();
+    }
+
+    private static String endId(int number) {
+        return "end-" + number;
     }
 
     /** The time that has passed for the test's steps to begin. */

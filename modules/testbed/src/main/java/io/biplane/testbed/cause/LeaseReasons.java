@@ -76,12 +76,12 @@ final class LeaseReasons {
     /** The longest stretch of a gap in which too few of the range's voters had a process. */
     private Optional<Cause> withoutQuorum(LeaseGap gap) {
         List<String> voters = troubles.voters().of(gap.range(), gap.fromNanos());
+        long placedNanos = troubles.voters().sinceNanos(gap.range(), gap.fromNanos());
         List<Trouble> downs = voters.stream()
-                .flatMap(voter ->
-                        troubles
-                                .facts()
-                                .withoutProcess(voter, gap.fromNanos(), gap.untilNanos())
-                                .stream())
+                .flatMap(voter -> troubles
+                        .facts()
+                        .withoutReplica(voter, placedNanos, gap.fromNanos(), gap.untilNanos())
+                        .stream())
                 .toList();
         int tooMany = (voters.size() + 1) / 2;
         return downs.stream()

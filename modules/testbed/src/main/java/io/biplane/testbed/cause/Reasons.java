@@ -423,7 +423,7 @@ public final class Reasons {
         return switch (kind) {
             case DISK -> "writes waited for the disk of ";
             case PROCESSOR -> "requests waited for the processors of ";
-            case SESSION -> "clients had lost their sessions on ";
+            case SESSION -> "clients had no sessions on ";
             default -> "requests waited for an answer of ";
         };
     }

@@ -25,7 +25,8 @@ public final class RunFacts {
     private final List<Trouble> past = new ArrayList<>();
     /** By machine; asked at each stage of each path that is read. */
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
-    /** By machine and topic. */
+    /** When machines got an empty disk. */
+    private final Map<String, TreeSet<Long>> wipes = new TreeMap<>();
     /** By machine and topic, and for SQL servers their virtual cluster. */
     private final TreeMap<String, Trouble> open = new TreeMap<>();
 
@@ -94,6 +95,8 @@ public final class RunFacts {
                                                 : " over its disk")
                                         .orElse(""));
             }
+            case "disk.wipe" ->
+                wipes.computeIfAbsent(host, first -> new TreeSet<>()).add(atNanos);
             case "host.boot" -> end(atNanos, host + " process");
             case "host.pause" -> begin(atNanos, host, "pause", Kind.PAUSE, "stood still");
             case "host.resume" -> end(atNanos, host + " pause");
@@ -169,6 +172,20 @@ public final class RunFacts {
         List<Trouble> all = conditions(host, from, until);
         all.removeIf(condition -> condition.kind() != Kind.PROCESS_DOWN || condition.isOfServer());
         return all;
+    }
+
+    /**
+     * The same for a replica that the machine has had since an instant: after a wipe it is away for
+     * good, whoever starts there.
+     */
+    List<Trouble> withoutReplica(String host, long placedNanos, long from, long until) {
+        Long wiped = wipes.getOrDefault(host, new TreeSet<>()).ceiling(placedNanos);
+        if (wiped == null || wiped > until) {
+            return withoutProcess(host, from, until);
+        }
+        return withoutProcess(host, Math.min(from, wiped), wiped).stream()
+                .map(down -> down.untilNanos() > wiped ? down.until(Long.MAX_VALUE) : down)
+                .toList();
     }
 
     /** The earliest of a kind. */

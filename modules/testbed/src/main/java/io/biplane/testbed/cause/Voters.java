@@ -4,6 +4,7 @@ import io.biplane.kv.api.ReplicaDescriptor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -46,10 +47,17 @@ public final class Voters {
 
     /** In order of their names; none of a range that is not known. */
     List<String> of(String range, long atNanos) {
+        return at(range, atNanos).map(Placed::hosts).orElse(List.of());
+    }
+
+    /** Since when those of an instant have been the range's voters. */
+    long sinceNanos(String range, long atNanos) {
+        return at(range, atNanos).map(Placed::atNanos).orElse(atNanos);
+    }
+
+    private Optional<Placed> at(String range, long atNanos) {
         return placed.stream()
                 .filter(one -> one.range().equals(range) && one.atNanos() <= atNanos)
-                .reduce((earlier, later) -> later)
-                .map(Placed::hosts)
-                .orElse(List.of());
+                .reduce((earlier, later) -> later);
     }
 }

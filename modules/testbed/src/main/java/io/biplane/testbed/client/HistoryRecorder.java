@@ -46,15 +46,18 @@ final class HistoryRecorder implements OperationRecorder {
         clients.put(client.name(), new Client(client, waiting));
     }
 
-    private record Client(ClientConfig config, Supplier<Stream<Pending>> waiting) {}
+    private record Client(ClientConfig config, Supplier<Stream<Pending>> waiting) {
+        /** What it has not given up. */
+        Stream<Pending> uncounted() {
+            return waiting.get().filter(pending -> !pending.isCounted());
+        }
+    }
 
     /** No client will say any more: what has been due for so long is unanswered. */
     void cutOff(long atNanos, long graceNanos) {
         for (Client client : clients.values()) {
-            client.waiting()
-                    .get()
-                    .filter(pending ->
-                            !pending.isCounted() && atNanos - pending.dueAtNanos() >= graceNanos)
+            client.uncounted()
+                    .filter(pending -> atNanos - pending.dueAtNanos() >= graceNanos)
                     .forEach(pending ->
                             unanswered(client.config(), atNanos, pending, "when the run stopped"));
         }
@@ -64,8 +67,7 @@ final class HistoryRecorder implements OperationRecorder {
     Stream<Pending> waiting(String load) {
         return clients.values().stream()
                 .filter(client -> client.config().load().name().equals(load))
-                .flatMap(client -> client.waiting().get())
-                .filter(pending -> !pending.isCounted());
+                .flatMap(Client::uncounted);
     }
 
     @Override

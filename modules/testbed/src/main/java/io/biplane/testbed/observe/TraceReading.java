@@ -36,8 +36,14 @@ public final class TraceReading {
      */
     public long nextStop(long atNanos, long latestNanos) {
         openAt(atNanos);
-        boolean between = !open && inspection.fromNanos() < latestNanos;
-        return between ? inspection.fromNanos() : latestNanos;
+        return open ? latestNanos : Math.min(opensAtNanos(), latestNanos);
+    }
+
+    /** A run that stops at an instant has carried out the events of that instant. */
+    private long opensAtNanos() {
+        return inspection.fromNanos() < inspection.untilNanos()
+                ? inspection.fromNanos() - 1
+                : Long.MAX_VALUE;
     }
 
     /** The run goes on without stops, as it does behind its horizon: the stretch may lie there. */
@@ -52,8 +58,8 @@ public final class TraceReading {
 
     private void openAt(long atNanos) {
         if (!open
-                && atNanos >= inspection.fromNanos()
-                && inspection.fromNanos() < inspection.untilNanos()) {
+                && inspection.fromNanos() < inspection.untilNanos()
+                && atNanos >= opensAtNanos()) {
             open = true;
             simulation.trace().onEvent(listener);
         }

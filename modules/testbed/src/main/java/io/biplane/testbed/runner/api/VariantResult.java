@@ -38,8 +38,8 @@ public record VariantResult(
         Findings findings,
         Course course,
         Details details) {
-    /** The same with one more check, which is broken. */
-    public VariantResult with(CheckResult broken) {
+    /** The same, ended before its time by one more check, which is broken; no bound is judged. */
+    public VariantResult endedBy(CheckResult broken) {
         List<CheckResult> checks = new ArrayList<>(findings.checks());
         checks.add(broken);
         return judgedBy(checks);

@@ -61,6 +61,13 @@ public final class Cuts {
                 .orElse(List.of());
     }
 
+    /** The ids that the steps of the timeline are written with. */
+    public static List<String> ids(Tree file) {
+        return steps(file).stream()
+                .flatMap(step -> text(step, StepKeys.ID.name()).stream())
+                .toList();
+    }
+
     /** The file with these steps alone. */
     public static Tree withSteps(Tree file, List<Tree> steps) {
         return steps.isEmpty()

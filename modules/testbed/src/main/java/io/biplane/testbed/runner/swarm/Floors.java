@@ -34,14 +34,15 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
 
         private List<String> missed(Swarm swarm) {
             List<String> missed = new ArrayList<>();
-            swarm.faults().forEach((verb, count) -> {
+            Map<String, Integer> counts = swarm.faults();
+            counts.forEach((verb, count) -> {
                 if (count < faults) {
                     missed.add("faults: " + verb + " took effect " + count + " times, the floor is "
                             + faults);
                 }
             });
             for (Swarm.File file : swarm.files()) {
-                missed.addAll(missed(swarm, file));
+                missed.addAll(missed(swarm.only(file), file, counts));
             }
             for (Swarm.Sometimes some : swarm.sometimes()) {
                 int count = some.share().count();
@@ -61,18 +62,17 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         }
 
         /** What other files have reached does not make up for one that has tried nothing. */
-        private List<String> missed(Swarm swarm, Swarm.File file) {
+        private List<String> missed(Swarm own, Swarm.File file, Map<String, Integer> ofAll) {
             List<String> missed = new ArrayList<>();
-            Swarm own = swarm.only(file);
             own.faults().forEach((verb, count) -> {
-                if (count == 0 && faults > 0 && swarm.faults().get(verb) >= faults) {
+                if (count == 0 && faults > 0 && ofAll.get(verb) >= faults) {
                     missed.add("faults: " + verb + " took effect with no seed of " + file.path());
                 }
             });
             if (sometimes > 0) {
                 neverJudged(own)
-                        .forEach(bound -> missed.add("sometimes: there was nothing to judge '"
-                                + bound + "' by with any seed of " + file.path()));
+                        .forEach(bound -> missed.add("sometimes: there was nothing to judge "
+                                + bound + " with any seed of " + file.path()));
             }
             return missed;
         }
@@ -82,11 +82,14 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             swarm.runs().stream()
                     .flatMap(run -> run.run().stream())
                     .flatMap(run -> run.variants().stream())
-                    .flatMap(variant -> variant.thresholds().stream())
-                    .forEach(bound -> isJudged.merge(
-                            bound.threshold().text(),
-                            bound.outcome() != Outcome.UNKNOWN,
-                            Boolean::logicalOr));
+                    .forEach(variant -> variant.thresholds()
+                            .forEach(bound -> isJudged.merge(
+                                    "'" + bound.threshold().text() + "' by"
+                                            + (variant.label().isEmpty()
+                                                    ? ""
+                                                    : " in " + variant.label()),
+                                    bound.outcome() != Outcome.UNKNOWN,
+                                    Boolean::logicalOr)));
             return isJudged.keySet().stream()
                     .filter(bound -> !isJudged.get(bound))
                     .toList();
@@ -102,12 +105,14 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         }
         missed.addAll(reached.missed(swarm));
         long acknowledged = acknowledged(swarm);
-        if (acknowledged < operations) {
+        List<Swarm.File> loaded = swarm.files().stream()
+                .filter(file -> !file.header().first().loads().isEmpty())
+                .toList();
+        if (acknowledged < operations && !loaded.isEmpty()) {
             missed.add("operations: " + acknowledged + " were acknowledged, " + operations
                     + " have to be");
         } else if (operations > 0) {
-            swarm.files().stream()
-                    .filter(file -> !file.header().first().loads().isEmpty())
+            loaded.stream()
                     .filter(file -> acknowledged(swarm.only(file)) == 0)
                     .forEach(file -> missed.add(
                             "operations: none was acknowledged with any seed of " + file.path()));

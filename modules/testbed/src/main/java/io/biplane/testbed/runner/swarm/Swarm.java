@@ -233,8 +233,8 @@ public record Swarm(
     public List<Sometimes> sometimes() {
         List<Sometimes> all = new ArrayList<>();
         for (File file : files) {
-            List<SwarmRun> ended = runs.stream()
-                    .filter(run -> run.file().equals(file.path()) && run.run().isPresent())
+            List<SwarmRun> ended = only(file).runs.stream()
+                    .filter(run -> run.run().isPresent())
                     .toList();
             for (Scenario scenario : file.header().scenarios()) {
                 String variant = scenario.variant().label();
@@ -285,10 +285,7 @@ public record Swarm(
     }
 
     private List<SeedRun> seedRuns(File file) {
-        return runs.stream()
-                .filter(run -> run.file().equals(file.path()))
-                .flatMap(run -> run.run().stream())
-                .toList();
+        return only(file).runs.stream().flatMap(run -> run.run().stream()).toList();
     }
 
     /** The distributions of one file's runs. */

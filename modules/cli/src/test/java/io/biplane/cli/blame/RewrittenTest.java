@@ -1,0 +1,79 @@
+package io.biplane.cli.blame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.runner.api.RunRequest.Reseeding;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+
+/** Futures are timelines that the file could have drawn, with the run's own past. */
+class RewrittenTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Thirty futures of the step {@code still}. */
+    private static List<TimelineStep> futures(String steps, long fromNanos, FaultWindow... fired)
+            throws Exception {
+        ScenarioFile file = ScenarioFile.parse(
+                "a.yaml",
+                "{ scenario: a, horizon: 20s, clusters: { e: { nodes: 3 } }, timeline: [" + steps
+                        + "] }",
+                Overrides.NONE.withSeed(1));
+        Rewritten written =
+                new Rewritten(file.scenarios(1).get(0), Optional.of(file), "", List.of(fired));
+        return LongStream.rangeClosed(2, 31)
+                .mapToObj(seed -> written.from(new Reseeding(fromNanos, seed)))
+                .map(Scenario::timeline)
+                .flatMap(List::stream)
+                .filter(step -> step.group().equals("still"))
+                .toList();
+    }
+
+    private static FaultWindow fired(String step, long atNanos) {
+        return new FaultWindow(
+                step,
+                new FaultWindow.Action("pause", true, true, FaultWindow.Subject.PROCESSOR),
+                step,
+                true,
+                atNanos,
+                OptionalLong.empty());
+    }
+
+    @Test
+    void a_step_with_a_drawn_time_happens_once_in_each_future() throws Exception {
+        for (long from = 0; from <= 9 * SECOND; from += SECOND) {
+            long moment = from;
+            List<Long> instants =
+                    futures("{ at: 1s..9s, id: still, pause: n1, for: 1s }", moment).stream()
+                            .map(step -> ((StepTrigger.At) step.trigger()).atNanos())
+                            .toList();
+            assertThat(instants).hasSize(30);
+            assertThat(instants.stream().filter(at -> at < moment).distinct()).hasSizeLessThan(2);
+        }
+    }
+
+    @Test
+    void a_step_that_waits_for_another_is_drawn_anew_until_it_has_fired() throws Exception {
+        String steps = "{ at: 1s, id: go, mark: go },"
+                + " { after: go, wait: 2s..3s, id: still, pause: n1, for: 1s..9s }";
+        FaultWindow[] fired = {fired("go", SECOND), fired("still", 3 * SECOND)};
+        List<TimelineStep> early = futures(steps, 0, fired);
+        List<TimelineStep> waiting = futures(steps, 2 * SECOND, fired);
+        List<TimelineStep> late = futures(steps, 4 * SECOND, fired);
+
+        assertThat(early.stream().map(TimelineStep::trigger).distinct()).hasSizeGreaterThan(1);
+        assertThat(waiting.stream().map(TimelineStep::trigger).distinct()).hasSize(1);
+        assertThat(waiting.stream().map(TimelineStep::forNanos).distinct()).hasSizeGreaterThan(1);
+        assertThat(late.stream().distinct()).hasSize(1);
+    }
+}
