@@ -67,7 +67,12 @@ seeds=$known${known:+${seeds:+,}}$seeds
 
 output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
 
-if [ -z "$seeds" ]; then
+if [ -z "$seeds" ] && [ -s "$CORPUS" ] && grep -q '^[0-9]' "$CORPUS"; then
+    echo "::error::no seed of the corpus $CORPUS can be run alone, so nothing was replayed"
+    output verdict inconclusive
+    output seeds-run 0
+    case $FAIL_ON in broken | never) exit 0 ;; *) exit 3 ;; esac
+elif [ -z "$seeds" ]; then
     echo "::notice::there is no seed in the corpus yet, so nothing was replayed"
     output verdict held
     output seeds-run 0
@@ -105,7 +110,7 @@ output replay "$replay"
 
 # A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
-    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '!seen[$1 FS $3]++' >"$store/all.tsv"
+    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '!seen[$1 FS $3 FS $4]++' >"$store/all.tsv"
     mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi

@@ -75,6 +75,36 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_bound_that_no_seed_has_had_is_not_tried() throws IOException {
+        String chain = file(
+                "chain.yaml",
+                TINY.replace(
+                                "for: 50ms }]",
+                                "for: 50ms }, { after: still, id: next, pause: n1, for: 200ms }]")
+                        .replace("overall:", "during next:"));
+        String endless = file(
+                "endless.yaml",
+                TINY.replace("pause: n1, for: 50ms", "slow_cpu: { node: n1, factor: 2 }"));
+
+        assertThat(told(3, chain, endless, "--seeds=3", "--gate", "--repeat=0"))
+                .contains("nothing to judge 'kv.p99 < 5s during next' by with any seed of " + chain)
+                .contains("served: no run of " + endless);
+    }
+
+    @Test
+    void a_seed_keeps_a_fault_beside_work_that_repeats() throws IOException {
+        String busy = file(
+                "busy.yaml",
+                TINY.replace(
+                        "timeline: [",
+                        "timeline: [{ every: 200ms, between: [100ms, 400ms], id: work, sql: SELECT 1 }, "));
+        told(0, busy, "--seeds=1..8", "--repeat=0");
+
+        assertThat(Files.readAllLines(folder.resolve("store/latest/seeds.tsv")).subList(1, 9))
+                .allMatch(line -> line.contains("pause"));
+    }
+
+    @Test
     void no_file_makes_up_for_what_another_has_not_tried() throws IOException {
         String good = file("good.yaml", TINY);
         String idle = file("idle.yaml", TINY.replace("at: 300ms", "when: dead(n1)"));

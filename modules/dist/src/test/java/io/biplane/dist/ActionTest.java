@@ -146,6 +146,9 @@ class ActionTest {
                 .containsEntry("verdict", "held")
                 .containsEntry("seeds-run", "0");
         assertThat(folder.resolve("asked")).as("there is no corpus yet").doesNotExist();
+        Files.writeString(action.workspace().resolve("seeds.tsv"), "9\tx\tscenarios/a.yaml\t1,2\n");
+        assertThat(run(3, "mode", "replay", "corpus", "seeds.tsv").outputs())
+                .containsEntry("verdict", "inconclusive");
         Files.writeString(
                 action.workspace().resolve("seeds.tsv"),
                 "7\tx\tscenarios/a.yaml\n4\tx\tscenarios/b.yaml\n7\tx\tscenarios/b.yaml\n"

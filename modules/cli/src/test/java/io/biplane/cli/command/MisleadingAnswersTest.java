@@ -75,6 +75,25 @@ class MisleadingAnswersTest {
     }
 
     @Test
+    void sweeps_are_compared_by_what_the_bounds_of_each_step_measured() throws Exception {
+        String pauses = """
+                scenario: pauses
+                clusters: { e: { nodes: 1, replication: 1, storage: heap } }
+                timeline: [ { at: 100ms, id: a, pause: n1, for: 100ms }, { at: 400ms, id: p, pause: n1, for: 200ms } ]
+                horizon: 1s
+                expect: { during pause: { duration: < 1s } }
+                """;
+        write("a.yaml", pauses);
+        write("b.yaml", pauses.replace("for: 200ms", "for: 300ms"));
+        run("run ./a.yaml --seeds 1..2 --out ./a");
+        run("run ./b.yaml --seeds 1..2 --out ./b");
+        assertThat(run("compare ./a/latest ./b/latest")).isZero();
+        assertThat(session.out())
+                .containsPattern("during pause \\(p\\) max .*200.*300")
+                .doesNotContain("(a) max");
+    }
+
+    @Test
     @Tag("slow")
     void a_story_ends_with_its_failure() throws Exception {
         write("a.yaml", """

@@ -147,6 +147,7 @@ public final class Host {
     public void kill() {
         if (process != null) {
             loop.trace().fault(loop.nowNanos(), name, "host.kill", "");
+            generation++;
             SimProcess killed = process;
             stop(killed);
             simulation.network().processDied(killed);
@@ -260,7 +261,10 @@ public final class Host {
         return process != null;
     }
 
-    /** Grows whenever the machine boots, loses its power or gets an empty disk; from 0. */
+    /**
+     * Grows whenever a process is started or killed here, and when the machine loses its power or
+     * its disk; from 0.
+     */
     public long generation() {
         return generation;
     }

@@ -108,6 +108,7 @@ public final class Annotations {
         Annotations ofSweep = new Annotations();
         int runs = 0;
         for (SeedRun run : sweep.runs()) {
+            String seed = "seed " + run.seed() + sweep.flagsOf(run.seed()) + ": ";
             if (run.isStopped()) {
                 runs++;
                 ofSweep.add(
@@ -115,15 +116,12 @@ public final class Annotations {
                                 Kind.CRASH,
                                 new SourcePosition(sweep.header().file(), 1, 1, ""),
                                 run.failures().get(0).toString()),
-                        "seed " + run.seed() + ": " + run.crash());
+                        seed + run.crash());
             }
             for (SeedRun.Variant variant : run.variants()) {
                 runs++;
                 String label = variant.label().isEmpty() ? "" : variant.label() + ", ";
-                ofSweep.add(
-                        variant.checks(),
-                        variant.thresholds(),
-                        label + "seed " + run.seed() + ": ");
+                ofSweep.add(variant.checks(), variant.thresholds(), label + seed);
             }
         }
         return ofSweep.found(runs);
@@ -136,23 +134,25 @@ public final class Annotations {
     }
 
     private void add(List<CheckResult> checks, List<ThresholdResult> thresholds, String which) {
+        // Of the firings of a repeated step the first stands for the run.
+        Map<Broken, String> own = new LinkedHashMap<>();
         for (CheckResult check : checks) {
             if (check.outcome() == Outcome.BROKEN) {
-                add(
-                        new Broken(Kind.of(check), check.position(), check.name()),
-                        which + check.detail());
+                own.putIfAbsent(
+                        new Broken(Kind.of(check), check.position(), check.name()), check.detail());
             }
         }
         for (ThresholdResult threshold : thresholds) {
             if (threshold.outcome() == Outcome.BROKEN) {
-                add(
+                own.putIfAbsent(
                         new Broken(
                                 Kind.THRESHOLD,
                                 threshold.threshold().position(),
                                 threshold.threshold().text()),
-                        which + threshold.measured());
+                        threshold.measured());
             }
         }
+        own.forEach((broken, detail) -> add(broken, which + detail));
     }
 
     private void add(Broken broken, String detail) {

@@ -75,6 +75,11 @@ record JsonTree(Map<String, Object> fields) {
         return fields.get(name) instanceof JsonTree tree ? tree : EMPTY;
     }
 
+    /** How many items a list has; 0 when there is no list. */
+    int size(String name) {
+        return fields.get(name) instanceof List<?> list ? list.size() : 0;
+    }
+
     /** The objects of a list; none when there is no list. */
     List<JsonTree> objects(String name) {
         return fields.get(name) instanceof List<?> list

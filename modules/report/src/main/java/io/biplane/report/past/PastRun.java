@@ -2,6 +2,7 @@ package io.biplane.report.past;
 
 import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.runner.api.Measure;
+import io.biplane.testbed.runner.sweep.VariantStatistics;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * A run, or many seeds of a scenario, as its folder tells it.
@@ -90,6 +92,10 @@ public record PastRun(
         Path file = folder.resolve(isRun ? RESULTS : SUMMARY);
         try (Reader text = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             JsonTree json = JsonTree.read(text);
+            if (!isRun && json.size("files") > 0) {
+                throw new IOException(
+                        "they are a swarm's; name the folder of one of its files, such as 1-NAME in it");
+            }
             return isRun ? run(folder, json) : sweep(folder, json);
         }
     }
@@ -127,7 +133,7 @@ public record PastRun(
             String text = threshold.text("threshold");
             entries.add(new Entry(
                     Topic.THRESHOLDS,
-                    step.isEmpty() || text.contains(step) ? text : text + " (" + step + ")",
+                    VariantStatistics.nameOf(text, step),
                     threshold.text("measured"),
                     threshold.number("value"),
                     threshold.text("outcome")));
@@ -170,29 +176,35 @@ public record PastRun(
         }
         for (JsonTree threshold : json.objects("thresholds")) {
             entries.add(broken(Topic.THRESHOLDS, threshold));
+            entries.addAll(distribution(Topic.THRESHOLDS, threshold));
         }
-        for (JsonTree measure : json.objects("measures")) {
-            for (String part : List.of("min", "p50", "p90", "p99", "max")) {
-                entries.add(value(
-                        Topic.MEASURES,
+        json.objects("measures")
+                .forEach(measure -> entries.addAll(distribution(Topic.MEASURES, measure)));
+        return new Variant(json.text("variant"), "", "", byName(entries));
+    }
+
+    private static List<Entry> distribution(Topic topic, JsonTree measure) {
+        return Stream.of("min", "p50", "p90", "p99", "max")
+                .map(part -> value(
+                        topic,
                         measure.text("name") + " " + part,
                         measure.text("unit"),
-                        measure.object("distribution").number(part)));
-            }
-        }
-        return new Variant(json.text("variant"), "", "", byName(entries));
+                        measure.object("distribution").number(part)))
+                .toList();
     }
 
     private static Entry broken(Topic topic, JsonTree expectation) {
         JsonTree share = expectation.object("broken");
         double count = share.number("count").orElse(0);
+        int undecided = expectation.size("unknown_seeds");
         return new Entry(
                 topic,
                 expectation.text("name"),
                 "broken with " + number(count) + " of "
-                        + number(share.number("of").orElse(0)),
+                        + number(share.number("of").orElse(0))
+                        + (undecided == 0 ? "" : ", undecided with " + undecided),
                 OptionalDouble.of(count),
-                count > 0 ? "broken" : "held");
+                count > 0 ? "broken" : undecided > 0 ? "unknown" : "held");
     }
 
     private static Entry value(Topic topic, String name, String unit, OptionalDouble value) {

@@ -7,7 +7,6 @@ import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.util.List;
@@ -216,8 +215,10 @@ final class SwarmPage {
         for (SwarmRun run : swarm.worst(WORST_COUNT)) {
             html.append("<tr><td>").append(RunLines.word(run.verdict()).replace('_', ' '));
             html.append("</td><td class=\"n\">");
-            html.append(String.format(
-                    Locale.ROOT, "%.3f s", run.run().map(SeedRun::outageNanos).orElse(0.0) / 1e9));
+            html.append(run.run()
+                    .filter(whole -> !whole.isStopped())
+                    .map(whole -> String.format(Locale.ROOT, "%.3f s", whole.outageNanos() / 1e9))
+                    .orElse("it has not ended"));
             html.append("</td><td>").append(RunLines.faults(run.reach().faults()));
             html.append("</td><td>");
             command(run);

@@ -88,6 +88,16 @@ class AnnotationsTest {
                         "kv.errors = 0: broken with 1 of 1 runs");
     }
 
+    @Test
+    void when_aRunBreaksOneThingTwice_then_itCountsOnce_andItsFlagsAreTold() {
+        SwarmRun run = of("a.yaml", broken(1, RARE, RARE)).drawnBy(List.of(3L));
+        Swarm.File file = new Swarm.File(header("a.yaml"));
+        Swarm swarm = new Swarm(List.of(file), "1", 1, List.of(run), List.of());
+        assertThat(Annotations.of(swarm).get(0).message())
+                .startsWith("rare: broken with 1 of 1 runs, seed 1 --draws-of 3: ");
+        assertThat(swarm.sweep(file).replayCommand(1)).endsWith("--seed 1 --draws-of 3");
+    }
+
     private static List<String> brief(List<Annotation> annotations) {
         return annotations.stream()
                 .map(annotation -> annotation.message().replaceAll(", seed .*", ""))

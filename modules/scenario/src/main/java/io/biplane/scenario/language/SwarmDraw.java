@@ -135,11 +135,13 @@ final class SwarmDraw {
      * Faults, and what comes again and again; an administrator's single steps build on each other.
      */
     private static boolean mayGo(Tree step) {
+        return step.at(StepKeys.EVERY.name()).isPresent() || isFault(step);
+    }
+
+    private static boolean isFault(Tree step) {
         String verb = StepIds.verb(step).orElse("");
-        return step.at(StepKeys.EVERY.name()).isPresent()
-                || VerbKeys.VERBS.stream()
-                        .anyMatch(shape ->
-                                shape.word().equals(verb) && shape.facts().fault());
+        return VerbKeys.VERBS.stream()
+                .anyMatch(shape -> shape.word().equals(verb) && shape.facts().fault());
     }
 
     /** Single steps above a mark are the way to it. */
@@ -160,7 +162,9 @@ final class SwarmDraw {
                 .filter(id -> random("omit." + id, seeds).chance(0.5))
                 .toList());
         // What waits for another step may never come; a seed without any fault would tell nothing.
+        boolean hasFaults = all.stream().anyMatch(SwarmDraw::isFault);
         List<String> firm = ids(all.stream()
+                .filter(step -> isFault(step) || !hasFaults)
                 .filter(step -> step.at(StepKeys.AFTER.name()).isEmpty())
                 .toList());
         if (!firm.isEmpty() && gone.containsAll(firm)) {

@@ -19,6 +19,7 @@ import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -239,8 +240,21 @@ public final class Loads {
      * @param graceNanos how long what is under way may take
      */
     public void end(long graceNanos) {
-        loads.values().forEach(Load::stop);
+        List<Host> paused = new ArrayList<>();
+        for (Load load : loads.values()) {
+            Host host = simulation.host(hostOf(load.config().name()));
+            if (host.cpu().isPaused()) {
+                paused.add(host);
+            } else {
+                load.stop();
+            }
+        }
         simulation.runFor(graceNanos);
+        if (!paused.isEmpty()) {
+            // Clients that stand still find out what was due meanwhile, which has no answer.
+            paused.forEach(Host::resume);
+            simulation.runFor(HEARING_NANOS);
+        }
         loads.values().forEach(Load::end);
         simulation.runFor(HEARING_NANOS);
     }

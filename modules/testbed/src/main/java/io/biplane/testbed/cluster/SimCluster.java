@@ -33,9 +33,11 @@ import io.biplane.testbed.invariant.VersionOrder;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -362,16 +364,16 @@ public final class SimCluster {
         return chosen;
     }
 
-    /** The node that an administrator would ask now; empty when none is up. */
+    /**
+     * The node that an administrator would ask now: one that takes part in the cluster, if there is
+     * any; empty when none is up.
+     */
     public Optional<SimNode> operatorsNode() {
-        Optional<SimNode> chosen = Optional.empty();
-        for (SimNode node : nodes.values()) {
-            boolean isBetter = chosen.isEmpty() || chosen.get().isDraining() && !node.isDraining();
-            if (node.isReady() && isBetter) {
-                chosen = Optional.of(node);
-            }
-        }
-        return chosen;
+        Set<String> away = Availability.unavailable(this);
+        return nodes.values().stream()
+                .filter(SimNode::isReady)
+                .min(Comparator.comparing((SimNode node) -> away.contains(node.name()))
+                        .thenComparing(SimNode::isDraining));
     }
 
     /**

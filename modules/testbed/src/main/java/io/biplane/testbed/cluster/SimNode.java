@@ -202,8 +202,8 @@ public final class SimNode {
     }
 
     /**
-     * Says, whenever it is asked, whether the machine was booted, switched off or wiped after this
-     * call: whoever did so answers for its process now.
+     * Says, whenever it is asked, whether a process was started or killed, or the machine switched
+     * off or wiped, after this call: whoever did so answers for its process now.
      */
     public BooleanSupplier isTakenOverFromNow() {
         long before = host.generation();

@@ -6,6 +6,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.BatchAnswer;
@@ -32,6 +33,12 @@ public final class TenantIsolation {
 
     private final Predicate<String> isOurs;
     private final TreeMap<String, TenantId> idsByName = new TreeMap<>();
+    /**
+     * Names whose service was stopped, so that they may be another's now: whose, of each machine's
+     * server once it has said so.
+     */
+    private final TreeMap<String, TreeMap<String, TenantId>> idsByMachine = new TreeMap<>();
+
     private final TreeMap<TenantId, Keys> keys = new TreeMap<>();
     private long checkCount;
 
@@ -80,10 +87,23 @@ public final class TenantIsolation {
     public void onEvent(TraceEvent event) {
         if (event instanceof TraceEvent.Delivery delivery) {
             onDelivery(delivery);
-        } else if (event instanceof TraceEvent.StateChanged changed
-                && changed.change() instanceof SqlServerChange.TenantStarted started
-                && isOurs.test(event.host())) {
+        } else if (event instanceof TraceEvent.StateChanged changed) {
+            onChange(changed.host(), changed.change());
+        } else if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
+            idsByMachine.values().forEach(ids -> ids.remove(fault.host()));
+        }
+    }
+
+    private void onChange(String host, StateChange change) {
+        if (change instanceof SqlServerChange.TenantStarted started && isOurs.test(host)) {
             idsByName.put(started.name(), started.tenant());
+            if (idsByMachine.containsKey(started.name())) {
+                idsByMachine.get(started.name()).put(host, started.tenant());
+            }
+        } else if (change instanceof SqlServerChange.TenantStopped stopped && isOurs.test(host)) {
+            idsByMachine
+                    .computeIfAbsent(stopped.name(), first -> new TreeMap<>())
+                    .remove(host);
         }
     }
 
@@ -101,9 +121,11 @@ public final class TenantIsolation {
         if (content instanceof Replica.Execute execute) {
             checkAsked(execute.batch(), delivery);
         } else if (content instanceof BatchAnswer answer) {
-            owner(delivery.actor()).ifPresent(tenant -> checkTold(tenant, answer, delivery));
+            owner(delivery.host(), delivery.actor())
+                    .ifPresent(tenant -> checkTold(tenant, answer, delivery));
         } else if (content instanceof FlowProtocol.Setup flow) {
-            owner(delivery.actor()).ifPresent(tenant -> checkFlow(tenant, flow, delivery));
+            owner(delivery.host(), delivery.actor())
+                    .ifPresent(tenant -> checkFlow(tenant, flow, delivery));
         }
     }
 
@@ -169,7 +191,7 @@ public final class TenantIsolation {
     }
 
     /** The virtual cluster an actor belongs to, if its path says so. */
-    private Optional<TenantId> owner(String actor) {
+    private Optional<TenantId> owner(String host, String actor) {
         int begin = actor.indexOf(SERVERS);
         if (begin < 0) {
             return Optional.empty();
@@ -177,6 +199,9 @@ public final class TenantIsolation {
         int from = begin + SERVERS.length();
         int end = actor.indexOf('/', from);
         String name = actor.substring(from, end < 0 ? actor.length() : end);
-        return Optional.ofNullable(idsByName.get(name));
+        return Optional.ofNullable(
+                idsByMachine.containsKey(name)
+                        ? idsByMachine.get(name).get(host)
+                        : idsByName.get(name));
     }
 }

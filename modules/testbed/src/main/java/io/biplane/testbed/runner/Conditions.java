@@ -33,9 +33,11 @@ final class Conditions {
                     .orElseGet(() -> recorder.isFinalized(cluster.fullName(name)));
         }
         if (condition instanceof Condition.AllBinaries binaries) {
-            return world.clusters().nodes().stream()
-                    .filter(SimNode::isRunning)
-                    .allMatch(node -> node.binary().isAtLeast(binaries.version()));
+            List<SimNode> running =
+                    world.clusters().nodes().stream().filter(SimNode::isRunning).toList();
+            return !running.isEmpty()
+                    && running.stream()
+                            .allMatch(node -> node.binary().isAtLeast(binaries.version()));
         }
         Condition.Node node = (Condition.Node) condition;
         return targets.resolve(step, List.of(List.of(node.node())), any -> true)

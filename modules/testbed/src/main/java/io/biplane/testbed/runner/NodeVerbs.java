@@ -321,8 +321,14 @@ final class NodeVerbs {
             next.run();
             return;
         }
+        BooleanSupplier isTakenOver = node.isTakenOverFromNow();
         node.drain(options, ended(outcome -> {
-            if (!(outcome instanceof DrainOutcome.Drained)) {
+            if (outcome instanceof DrainOutcome.NotRunning
+                    && (isTakenOver.getAsBoolean() || node.endedItself().isPresent())) {
+                firing.missed(
+                        StepOutcome.Ending.OVERLAPPED,
+                        "another step ended " + node.name() + " amid its drain");
+            } else if (!(outcome instanceof DrainOutcome.Drained)) {
                 firing.progress()
                         .check(
                                 Outcome.BROKEN,
@@ -330,7 +336,7 @@ final class NodeVerbs {
                                 "drain of " + node.name() + " ended as " + outcome);
             }
             if (options.shutdown() && outcome instanceof DrainOutcome.Drained) {
-                waiting.until(() -> !node.isRunning(), next);
+                waiting.until(() -> !node.isRunning() || isTakenOver.getAsBoolean(), next);
             } else {
                 next.run();
             }
@@ -344,9 +350,25 @@ final class NodeVerbs {
     private void boot(
             SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
         node.restart(version.orElse(node.binary()));
-        Location location = node.location();
-        awaitUp(List.of(location), () -> {
-            judge(location.machine(), firing.step().verb().refusal(), firing);
+        judgeStart(List.of(node.location()), firing, next);
+    }
+
+    /** Goes on when the nodes, which have just been started, are up or will not be. */
+    private void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
+        List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
+        awaitUp(nodes, () -> {
+            for (int i = 0; i < nodes.size(); i++) {
+                SimNode node = nodes.get(i).machine();
+                if (isDown(node)
+                        && node.refusal().isEmpty()
+                        && isTakenOver.get(i).getAsBoolean()) {
+                    firing.missed(
+                            StepOutcome.Ending.OVERLAPPED,
+                            "another step ended " + node.name() + " amid its start");
+                } else {
+                    judge(node, firing.step().verb().refusal(), firing);
+                }
+            }
             next.run();
         });
     }
@@ -371,10 +393,7 @@ final class NodeVerbs {
                     .filter(node -> !node.isRunning())
                     .forEach(SimNode::boot);
             if (forNanos.isPresent()) {
-                awaitUp(gone, () -> {
-                    gone.forEach(node -> judge(node.machine(), Optional.empty(), firing));
-                    firing.progress().complete();
-                });
+                judgeStart(gone, firing, firing.progress()::complete);
             }
         });
         if (forNanos.isPresent()) {

@@ -12,12 +12,12 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
-import io.biplane.testbed.runner.budget.Availability;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

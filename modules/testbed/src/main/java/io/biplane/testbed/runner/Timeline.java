@@ -3,9 +3,11 @@ package io.biplane.testbed.runner;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -190,9 +192,29 @@ final class Timeline {
                 .toList();
     }
 
-    /** Outcomes of the steps' own demands: refusals and rows. */
+    /**
+     * Outcomes of the steps' own demands, refusals and rows; undecided while there is no answer.
+     */
     List<CheckResult> checks() {
-        return List.copyOf(checks);
+        List<CheckResult> all = new ArrayList<>(checks);
+        for (StepState state : steps) {
+            Verb verb = state.step.verb();
+            boolean demands = verb.refusal().isPresent()
+                    || verb instanceof AdminVerb.Sql sql && sql.rows().isPresent();
+            if (demands && state.firing.atNanos() >= 0 && state.completedAtNanos < 0) {
+                String why = "there was no answer by the end of the run";
+                all.add(new CheckResult(
+                        "step " + state.step.id(),
+                        CheckResult.Kind.STEP,
+                        Outcome.UNKNOWN,
+                        why,
+                        OptionalLong.of(state.firing.atNanos()),
+                        Optional.empty(),
+                        why,
+                        state.step.position()));
+            }
+        }
+        return all;
     }
 
     /** Steps that never fired, with what they waited for. */

@@ -51,6 +51,9 @@ final class VariantOutcome {
     private final RunRecorder recorder;
     private final Loads loads;
     private final Timeline timeline;
+    /** As they were before everything was healed for the final reads. */
+    private final List<CheckResult> demands;
+
     private final List<FaultWindow> faults;
     private final List<StepOutcome> steps;
     /** From the end of the warm-up to the end of the run. */
@@ -69,6 +72,7 @@ final class VariantOutcome {
         this.timeline = timeline;
         this.faults = faults;
         this.steps = timeline.outcomes(span.untilNanos());
+        this.demands = timeline.checks();
         this.span = span;
     }
 
@@ -119,7 +123,11 @@ final class VariantOutcome {
                         WrongStatements.of(load, loads.history().events()).ifPresent(checks::add));
         boolean isSafetyOnly = scenario.budget().isSafetyOnly();
         if (!isSafetyOnly) {
-            checks.addAll(timeline.checks());
+            checks.addAll(demands);
+            // What fails even when all is healed, such as a node's start, has failed.
+            timeline.checks().stream()
+                    .filter(check -> check.outcome() == Outcome.BROKEN && !demands.contains(check))
+                    .forEach(checks::add);
         }
         if (scenario.expectations().isStrict()) {
             steps.stream()
@@ -447,6 +455,15 @@ final class VariantOutcome {
 
     private Finding history(Check check) {
         LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
-        return LoadChecks.find(check, load, loads.history().events());
+        Finding found = LoadChecks.find(check, load, loads.history().events());
+        boolean isServed = loads.load(load.name())
+                        .samples()
+                        .total("", new Samples.Window(0, Long.MAX_VALUE))
+                        .ok()
+                > 0;
+        // A checker of one's own may be about what has failed.
+        return found.outcome() == Outcome.HELD && !isServed && check.ownClass().isEmpty()
+                ? Finding.unknown("no operation was acknowledged")
+                : found;
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -45,6 +46,7 @@ final class TimelineCheck {
         steps.forEach(this::checkCycle);
         steps.forEach(this::checkSides);
         steps.forEach(this::checkHeal);
+        steps.forEach(this::checkRefusal);
     }
 
     /** What only a timeline without gaps can show: versions. */
@@ -120,6 +122,16 @@ final class TimelineCheck {
                             "a node cannot be cut off from itself");
                 }
             }
+        }
+    }
+
+    private void checkRefusal(TimelineStep step) {
+        if (step.verb() instanceof ProcessVerb
+                && step.verb().refusal().orElse(null) instanceof Refusal.BySqlState state) {
+            report(
+                    step.position(),
+                    "a node that refuses to start has no SQLSTATE, such as " + state.sqlState(),
+                    "write a part of its message");
         }
     }
 

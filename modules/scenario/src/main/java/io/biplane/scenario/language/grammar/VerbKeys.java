@@ -47,7 +47,10 @@ public final class VerbKeys {
                     + "run fails otherwise.");
 
     public static final SchemaKey<Long> WAIT = defaulted(
-            "wait", Quantities.DURATION, "10m", "Longest time for the whole drain (--drain-wait).");
+            "wait",
+            Quantities.DURATION,
+            "10m",
+            "Longest time for the whole drain (--drain-wait); raised to what the settings give its phases.");
     public static final SchemaKey<Boolean> SHUTDOWN = defaulted(
             "shutdown",
             Names.BOOLEAN,

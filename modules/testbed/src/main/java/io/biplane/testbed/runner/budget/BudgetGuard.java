@@ -6,6 +6,7 @@ import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;

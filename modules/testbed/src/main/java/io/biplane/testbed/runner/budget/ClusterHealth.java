@@ -6,6 +6,7 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;

@@ -102,7 +102,7 @@ public final class ThresholdEvaluator {
                     + leftOut(threshold, named.window())
                     + passedOver(threshold);
         } else if (value.isPresent() && threshold.bound() instanceof Bound.TimesBefore times) {
-            OptionalDouble base = measure(threshold, new Windows.Named("", windows.before()));
+            OptionalDouble base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
                 double ratio = value.getAsDouble() / base.getAsDouble();
                 compared = OptionalDouble.of(ratio);
@@ -129,11 +129,23 @@ public final class ThresholdEvaluator {
                 value.isPresent() ? whereWorst(threshold, named.window()) : OptionalLong.empty());
     }
 
+    /** A count is that of as long a time as the window has. */
+    private OptionalDouble before(Threshold threshold, Samples.Window window) {
+        Samples.Window calm = windows.before(threshold.metric());
+        double scale = threshold.metric().unit() == Metric.Unit.COUNT
+                ? (double) (window.untilNanos() - window.fromNanos())
+                        / (calm.untilNanos() - calm.fromNanos())
+                : 1;
+        return measure(threshold, new Windows.Named("", calm)).stream()
+                .map(value -> value * scale)
+                .findFirst();
+    }
+
     /** The step whose duration is bounded and which was not over when the run was. */
     private Optional<FaultWindow> unended(Threshold threshold, Windows.Named named) {
         return threshold.metric() instanceof Metric.StepDuration
                 ? windows.faultsOf(named.step()).stream()
-                        .filter(fault -> fault.lasting() && fault.untilNanos().isEmpty())
+                        .filter(windows::isUnended)
                         .findFirst()
                 : Optional.empty();
     }

@@ -1,7 +1,9 @@
 package io.biplane.testbed.runner.expect;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
@@ -70,6 +72,19 @@ final class Windows {
         return new Samples.Window(Math.min(warmupNanos, first), first);
     }
 
+    /**
+     * What {@code Nx before} compares a metric with: of a load, only what lies behind its
+     * beginning.
+     */
+    Samples.Window before(Metric metric) {
+        Samples.Window calm = before();
+        long begun = metric instanceof Metric.OfLoad ofLoad
+                ? scenario.load(ofLoad.load()).orElseThrow().arrivals().fromNanos()
+                : 0;
+        return new Samples.Window(
+                Math.min(Math.max(calm.fromNanos(), begun), calm.untilNanos()), calm.untilNanos());
+    }
+
     /** The fault windows of the steps a reference means. */
     List<FaultWindow> faultsOf(String reference) {
         List<String> ids =
@@ -90,7 +105,18 @@ final class Windows {
     }
 
     private long endOf(FaultWindow fault) {
-        return fault.endNanos(endNanos);
+        return isUnended(fault) ? endNanos : fault.endNanos(endNanos);
+    }
+
+    /** Whether a step that takes time, or a statement, was not over when the run was. */
+    boolean isUnended(FaultWindow fault) {
+        return fault.untilNanos().isEmpty()
+                && (fault.lasting()
+                        || scenario.steps(fault.step()).stream()
+                                .map(TimelineStep::verb)
+                                .anyMatch(verb -> verb instanceof AdminVerb.Sql
+                                        || verb instanceof AdminVerb.SetSetting
+                                        || verb instanceof AdminVerb.Finalize));
     }
 
     /** A step that fires as another one ends, and is no fault, may be what has ended it. */

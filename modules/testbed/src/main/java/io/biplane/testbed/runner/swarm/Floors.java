@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.sweep.Share;
 
@@ -77,17 +79,29 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             return missed;
         }
 
+        private static String name(Threshold bound, String variant) {
+            return "'" + bound.text() + "' by" + (variant.isEmpty() ? "" : " in " + variant);
+        }
+
+        /** Of a swarm of one file. */
         private static List<String> neverJudged(Swarm swarm) {
             Map<String, Boolean> isJudged = new TreeMap<>();
+            // A seed leaves a bound out with its step, so all seeds may have.
+            for (Scenario written : swarm.files().get(0).header().scenarios()) {
+                written.expectations().thresholds().stream()
+                        .filter(bound -> bound.scope()
+                                .variant()
+                                .map(written.variant()::has)
+                                .orElse(true))
+                        .forEach(bound ->
+                                isJudged.put(name(bound, written.variant().label()), false));
+            }
             swarm.runs().stream()
                     .flatMap(run -> run.run().stream())
                     .flatMap(run -> run.variants().stream())
                     .forEach(variant -> variant.thresholds()
                             .forEach(bound -> isJudged.merge(
-                                    "'" + bound.threshold().text() + "' by"
-                                            + (variant.label().isEmpty()
-                                                    ? ""
-                                                    : " in " + variant.label()),
+                                    name(bound.threshold(), variant.label()),
                                     bound.outcome() != Outcome.UNKNOWN,
                                     Boolean::logicalOr)));
             return isJudged.keySet().stream()
@@ -125,6 +139,11 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         } else if (served > 0 && share.total() == 0) {
             missed.add("served: no run went on after its last fault; end the faults before the"
                     + " horizon, by 'for' or 'heal', or give --floor served=0");
+        } else if (served > 0) {
+            loaded.stream()
+                    .filter(file -> served(swarm.only(file)).total() == 0)
+                    .forEach(file -> missed.add(
+                            "served: no run of " + file.path() + " went on after its last fault"));
         }
         if (canaries) {
             swarm.canaries().stream()

@@ -290,6 +290,8 @@ public record Swarm(
 
     /** The distributions of one file's runs. */
     public Sweep sweep(File file) {
-        return new Sweep(file.header(), seeds, wanted / files.size(), seedRuns(file));
+        Map<Long, List<String>> flags = new TreeMap<>();
+        only(file).runs.forEach(run -> flags.put(run.seed(), run.flags()));
+        return new Sweep(file.header(), seeds, wanted / files.size(), seedRuns(file), flags);
     }
 }

@@ -2,9 +2,13 @@ package io.biplane.testbed.runner.sweep;
 
 import io.biplane.testbed.runner.api.RunHeader;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One scenario with many seeds.
@@ -14,8 +18,14 @@ import java.util.Optional;
  * @param seedCount how many that are
  * @param runs what came to its end, ascending by seed; fewer than {@code seedCount} when the user
  *     interrupted
+ * @param flags by seed, what its run has beside those of the header
  */
-public record Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
+public record Sweep(
+        RunHeader header,
+        String seeds,
+        int seedCount,
+        List<SeedRun> runs,
+        Map<Long, List<String>> flags) {
     /**
      * The worst first: by how it ended and what was broken, then by how long its clients had
      * nothing, then by seed.
@@ -31,6 +41,19 @@ public record Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun>
 
     public Sweep {
         runs = runs.stream().sorted(Comparator.comparingLong(SeedRun::seed)).toList();
+        flags = Collections.unmodifiableMap(new TreeMap<>(flags));
+    }
+
+    /** Of runs that their seeds alone tell apart. */
+    public Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
+        this(header, seeds, seedCount, runs, Map.of());
+    }
+
+    /** A seed's own flags, each behind a space. */
+    public String flagsOf(long seed) {
+        return flags.getOrDefault(seed, List.of()).stream()
+                .map(flag -> " " + flag)
+                .collect(Collectors.joining());
     }
 
     /** Whether seeds are missing. */
@@ -51,7 +74,7 @@ public record Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun>
 
     /** What to type to see a seed's run in full. */
     public String replayCommand(long seed) {
-        return header.command("replay", seed);
+        return header.command("replay", seed) + flagsOf(seed);
     }
 
     /** One entry a variant, in file order. */

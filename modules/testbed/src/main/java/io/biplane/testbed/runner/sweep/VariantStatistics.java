@@ -135,10 +135,14 @@ public record VariantStatistics(
      * have.
      */
     public static String nameOf(ThresholdResult result) {
-        String text = result.threshold().text();
-        return result.step().isEmpty() || text.contains(result.step())
+        return nameOf(result.threshold().text(), result.step());
+    }
+
+    /** The same of a threshold's text and the id of its step, which may be empty. */
+    public static String nameOf(String text, String step) {
+        return step.isEmpty() || (text + " ").contains(" " + step + " ")
                 ? text
-                : text + " (" + result.step() + ")";
+                : text + " (" + step + ")";
     }
 
     /** What seeds say of one name. */

@@ -1,10 +1,8 @@
-package io.biplane.testbed.runner.budget;
+package io.biplane.testbed.cluster;
 
 import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
-import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.cluster.SimNode;
 
 import java.util.List;
 import java.util.Set;
@@ -24,7 +22,8 @@ public final class Availability {
     }
 
     /** The same, if nothing passed from some nodes to others, too. */
-    static Set<String> unavailable(SimCluster cluster, BiPredicate<String, String> alsoCuts) {
+    public static Set<String> unavailable(
+            SimCluster cluster, BiPredicate<String, String> alsoCuts) {
         List<SimNode> nodes = cluster.nodes();
         List<SimNode> up = nodes.stream().filter(Availability::isUp).toList();
         List<ActiveRule> rules = cluster.simulation().network().rules();
