@@ -20,7 +20,9 @@ import io.biplane.sqlserver.flow.FlowProtocol;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -33,11 +35,10 @@ public final class TenantIsolation {
 
     private final Predicate<String> isOurs;
     private final TreeMap<String, TenantId> idsByName = new TreeMap<>();
-    /**
-     * Names whose service was stopped, so that they may be another's now: whose, of each machine's
-     * server once it has said so.
-     */
+    /** By machine, then name: of the servers that run, once each has said whose it is. */
     private final TreeMap<String, TreeMap<String, TenantId>> idsByMachine = new TreeMap<>();
+    /** Names of which a server has stopped: the next one may be another virtual cluster's. */
+    private final Set<String> stopped = new TreeSet<>();
 
     private final TreeMap<TenantId, Keys> keys = new TreeMap<>();
     private long checkCount;
@@ -90,21 +91,22 @@ public final class TenantIsolation {
         } else if (event instanceof TraceEvent.StateChanged changed) {
             onChange(changed.host(), changed.change());
         } else if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
-            idsByMachine.values().forEach(ids -> ids.remove(fault.host()));
+            idsByMachine.remove(fault.host());
         }
     }
 
     private void onChange(String host, StateChange change) {
         if (change instanceof SqlServerChange.TenantStarted started && isOurs.test(host)) {
             idsByName.put(started.name(), started.tenant());
-            if (idsByMachine.containsKey(started.name())) {
-                idsByMachine.get(started.name()).put(host, started.tenant());
-            }
-        } else if (change instanceof SqlServerChange.TenantStopped stopped && isOurs.test(host)) {
-            idsByMachine
-                    .computeIfAbsent(stopped.name(), first -> new TreeMap<>())
-                    .remove(host);
+            serversOf(host).put(started.name(), started.tenant());
+        } else if (change instanceof SqlServerChange.TenantStopped ended && isOurs.test(host)) {
+            stopped.add(ended.name());
+            serversOf(host).remove(ended.name());
         }
+    }
+
+    private TreeMap<String, TenantId> serversOf(String host) {
+        return idsByMachine.computeIfAbsent(host, first -> new TreeMap<>());
     }
 
     private void onDelivery(TraceEvent.Delivery delivery) {
@@ -200,8 +202,6 @@ public final class TenantIsolation {
         int end = actor.indexOf('/', from);
         String name = actor.substring(from, end < 0 ? actor.length() : end);
         return Optional.ofNullable(
-                idsByMachine.containsKey(name)
-                        ? idsByMachine.get(name).get(host)
-                        : idsByName.get(name));
+                (stopped.contains(name) ? serversOf(host) : idsByName).get(name));
     }
 }

@@ -363,9 +363,12 @@ class FlowsTest {
             ActorRef<FlowProtocol.ToGateway> client = test.client("c1").ref();
             TenantId main = new TenantId(3);
             TenantId other = new TenantId(4);
-            TenantIsolation isolation = new TenantIsolation("n1"::equals);
+            TenantIsolation isolation = new TenantIsolation(host -> true);
             isolation.onEvent(new TraceEvent.StateChanged(
                     1, "n1", new SqlServerChange.TenantStarted(main, "main", new NodeId(1))));
+            // That a server of the name has stopped elsewhere leaves this one watched.
+            isolation.onEvent(new TraceEvent.StateChanged(
+                    1, "n2", new SqlServerChange.TenantStopped(main, "main", new NodeId(2))));
             isolation.onEvent(work(main, main, client));
             assertThat(isolation.checkCount()).isEqualTo(1);
             assertThatThrownBy(() -> isolation.onEvent(work(other, other, client)))
