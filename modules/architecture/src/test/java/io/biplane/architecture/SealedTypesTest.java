@@ -34,8 +34,8 @@ class SealedTypesTest {
                 "io.biplane.node.drain.DrainOutcome$TimedOut",
                 "told to the user as it prints itself");
         OTHERWISE.put(
-                "io.biplane.node.drain.DrainOutcome$NotRunning",
-                "told to the user as it prints itself");
+                "io.biplane.scenario.timeline.Refusal$ByText",
+                "fits every verb that can be refused");
         OTHERWISE.put(
                 "io.biplane.raft.port.ProposalResult$Accepted",
                 "who proposes waits for the entry to be applied");

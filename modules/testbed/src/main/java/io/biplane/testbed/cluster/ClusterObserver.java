@@ -48,14 +48,29 @@ final class ClusterObserver {
     /** What is known of one node's present process. */
     static final class NodeView {
         boolean isReady;
-        boolean isAskedToDrain;
-        boolean isDraining;
-        boolean isDrained;
+        DrainStage drain = DrainStage.NONE;
         String refusal = "";
         /** Present when the last process ended itself, and the next one may fare better. */
         Optional<SelfEnd> selfEnd = Optional.empty();
 
         int sessions;
+
+        /** A drain never goes back. */
+        void reaches(DrainStage stage) {
+            drain = isAtLeast(stage) ? drain : stage;
+        }
+
+        boolean isAtLeast(DrainStage stage) {
+            return drain.compareTo(stage) >= 0;
+        }
+    }
+
+    /** How far the drain of a process is; in order. */
+    enum DrainStage {
+        NONE,
+        ASKED,
+        ENTERED,
+        DONE
     }
 
     void onEvent(TraceEvent event) {
@@ -151,9 +166,9 @@ final class ClusterObserver {
         } else if (change instanceof NodeChange.EndedOverClock ended) {
             endedItself(view, new SelfEnd(ended.reason(), atNanos, false));
         } else if (change instanceof NodeChange.NodeDrainEntered) {
-            view.isDraining = true;
+            view.reaches(DrainStage.ENTERED);
         } else if (change instanceof NodeChange.DrainDone) {
-            view.isDrained = true;
+            view.reaches(DrainStage.DONE);
         } else if (change instanceof NodeChange.BinaryRefused refused) {
             view.refusal = refused.reason();
         } else if (change instanceof NodeChange.EndedOverDisk ended && ended.isPassing()) {
@@ -180,9 +195,7 @@ final class ClusterObserver {
     private void forget(String host) {
         NodeView view = view(host);
         view.isReady = false;
-        view.isAskedToDrain = false;
-        view.isDraining = false;
-        view.isDrained = false;
+        view.drain = DrainStage.NONE;
         view.sessions = 0;
         id(host).ifPresent(node -> leaders.values().removeIf(node::equals));
     }

@@ -19,6 +19,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.testbed.cluster.ClusterObserver.DrainStage;
 import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 
 import java.util.ArrayList;
@@ -141,16 +142,19 @@ public final class SimNode {
     }
 
     public boolean isDraining() {
-        return isRunning() && cluster.observer().view(name()).isDraining;
+        return isRunning() && cluster.observer().view(name()).isAtLeast(DrainStage.ENTERED);
     }
 
-    /** Whether {@link #drain} was called for this process, which may not have heard of it yet. */
+    /**
+     * Whether {@link #drain} was called for this process, which may not have heard of it yet, or it
+     * drains.
+     */
     public boolean isAskedToDrain() {
-        return isRunning() && cluster.observer().view(name()).isAskedToDrain;
+        return isRunning() && cluster.observer().view(name()).isAtLeast(DrainStage.ASKED);
     }
 
     public boolean isDrained() {
-        return isRunning() && cluster.observer().view(name()).isDrained;
+        return isRunning() && cluster.observer().view(name()).isAtLeast(DrainStage.DONE);
     }
 
     /**
@@ -245,7 +249,7 @@ public final class SimNode {
             sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
             return;
         }
-        cluster.observer().view(name()).isAskedToDrain = true;
+        cluster.observer().view(name()).reaches(DrainStage.ASKED);
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }
 

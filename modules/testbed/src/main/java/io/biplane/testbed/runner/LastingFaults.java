@@ -150,7 +150,7 @@ final class LastingFaults {
     /** Machines; of a fault with several sides, the links between them; of clients, their load. */
     private static Set<String> places(Firing firing) {
         if (firing.step().verb() instanceof ClientFault fault) {
-            return Set.of(fault.load());
+            return new TreeSet<>(List.of(fault.load()));
         }
         if (firing.sides().size() < 2) {
             return firing.sides().stream()

@@ -46,7 +46,7 @@ public record Sweep(
 
     /** Of runs that their seeds alone tell apart. */
     public Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
-        this(header, seeds, seedCount, runs, Map.of());
+        this(header, seeds, seedCount, runs, new TreeMap<>());
     }
 
     /** A seed's own flags, each behind a space. */
