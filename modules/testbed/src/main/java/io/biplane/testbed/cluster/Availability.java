@@ -24,7 +24,7 @@ public final class Availability {
     /** The same, if nothing passed from some nodes to others, too. */
     public static Set<String> unavailable(
             SimCluster cluster, BiPredicate<String, String> alsoCuts) {
-        List<SimNode> nodes = cluster.nodes();
+        List<SimNode> nodes = members(cluster);
         List<SimNode> up = nodes.stream().filter(Availability::isUp).toList();
         List<ActiveRule> rules = cluster.simulation().network().rules();
         BiPredicate<String, String> cuts =
@@ -42,6 +42,13 @@ public final class Availability {
             }
         }
         return unavailable;
+    }
+
+    /** The nodes that were not decommissioned; no others count. */
+    public static List<SimNode> members(SimCluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.location().isMember())
+                .toList();
     }
 
     private static boolean isUp(SimNode node) {

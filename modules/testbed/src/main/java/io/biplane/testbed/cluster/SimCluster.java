@@ -370,7 +370,7 @@ public final class SimCluster {
      */
     public Optional<SimNode> operatorsNode() {
         Set<String> away = Availability.unavailable(this);
-        return nodes.values().stream()
+        return Availability.members(this).stream()
                 .filter(SimNode::isReady)
                 .min(Comparator.comparing((SimNode node) -> away.contains(node.name()))
                         .thenComparing(SimNode::isDraining));

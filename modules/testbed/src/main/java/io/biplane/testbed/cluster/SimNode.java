@@ -52,6 +52,7 @@ public final class SimNode {
     /** Where a node is, also after it has moved: on the machine that has its disk. */
     public static final class Location {
         private SimNode machine;
+        private boolean isDecommissioned;
 
         private Location(SimNode machine) {
             this.machine = machine;
@@ -60,6 +61,15 @@ public final class SimNode {
         /** At this instant. */
         public SimNode machine() {
             return machine;
+        }
+
+        /** The node is no member of its cluster any more, whether its process runs or not. */
+        public void decommissioned() {
+            isDecommissioned = true;
+        }
+
+        boolean isMember() {
+            return !isDecommissioned;
         }
     }
 
@@ -97,6 +107,7 @@ public final class SimNode {
      */
     public void wipe() {
         host.wipeDisk();
+        location.isDecommissioned = false;
         forgetSelfEnd();
         cluster.joins(this);
     }

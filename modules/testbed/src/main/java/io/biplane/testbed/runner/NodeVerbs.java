@@ -20,13 +20,16 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.Outages;
 import io.biplane.testbed.runner.step.Outages.Outage;
+import io.biplane.testbed.runner.step.Taken;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -45,12 +48,20 @@ final class NodeVerbs {
 
     private final BudgetGuard guard;
     private final Outages outages;
+    /** Whether the run is at its end. */
+    private final BooleanSupplier isOver;
 
-    NodeVerbs(World world, Waiting waiting, BudgetGuard guard, Outages outages) {
+    NodeVerbs(
+            World world,
+            Waiting waiting,
+            BudgetGuard guard,
+            Outages outages,
+            BooleanSupplier isOver) {
         this.world = world;
         this.waiting = waiting;
         this.guard = guard;
         this.outages = outages;
+        this.isOver = isOver;
     }
 
     void addTo(VerbTable table) {
@@ -72,12 +83,12 @@ final class NodeVerbs {
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
         nodes(firing).forEach(SimNode::kill);
-        bringBack(locations(firing), firing, outages.begin(firing.step()));
+        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
         nodes(firing).forEach(SimNode::powerOff);
-        bringBack(locations(firing), firing, outages.begin(firing.step()));
+        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
     }
 
     void wipe(ProcessVerb.Wipe verb, Firing firing) {
@@ -87,7 +98,7 @@ final class NodeVerbs {
                 node.wipe();
             }
         }
-        bringBack(locations(firing), firing, outages.begin(firing.step()));
+        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
     }
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
@@ -146,13 +157,12 @@ final class NodeVerbs {
     void drain(ProcessVerb.Drain drain, Firing firing) {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
-        List<Location> nodes = locations(firing);
+        List<Taken> taken = new ArrayList<>();
         Outage outage = outages.begin(firing.step());
-        inTurn(nodes, 0, draining(options, firing, outage), () -> {
-            List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
-            outage.onEnd(() -> nodes.stream()
-                    .filter(node -> !isTakenOver.get(nodes.indexOf(node)).getAsBoolean())
-                    .map(Location::machine)
+        inTurn(locations(firing), 0, draining(options, firing, outage, taken), () -> {
+            outage.onEnd(() -> taken.stream()
+                    .filter(Taken::isKept)
+                    .map(Taken::machine)
                     .filter(node -> node.isDraining() || isDown(node))
                     .forEach(SimNode::restart));
             firing.progress().complete();
@@ -160,46 +170,63 @@ final class NodeVerbs {
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
-        List<Location> nodes = locations(firing);
+        List<Taken> taken = new ArrayList<>();
         Outage outage = outages.begin(firing.step());
         inTurn(
-                nodes,
+                locations(firing),
                 0,
-                draining(DrainOptions.DEFAULT.withShutdown(), firing, outage),
-                () -> bringBack(nodes, firing, outage));
+                draining(DrainOptions.DEFAULT.withShutdown(), firing, outage, taken),
+                () -> bringBack(taken, firing, outage));
     }
 
-    /** A drain cannot be taken back half-way; none begins behind the end of its outage. */
-    private Each draining(DrainOptions options, Firing firing, Outage outage) {
+    /**
+     * A drain cannot be taken back half-way; none begins behind the end of its outage.
+     *
+     * @param taken gets each node as its drain begins
+     */
+    private Each draining(DrainOptions options, Firing firing, Outage outage, List<Taken> taken) {
         return (node, next) -> {
             if (outage.isEnded()) {
                 next.run();
             } else {
+                taken.add(new Taken(node.location()));
                 drain(node, options, firing, next);
             }
         };
     }
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
-        withinBudget(firing, (node, next) -> boot(node, restart.version(), firing, next));
+        withinBudget(
+                locations(firing),
+                firing,
+                (node, next) -> boot(node, restart.version(), firing, next));
     }
 
-    /** One node after the other, each as soon as the cluster can spare it. */
-    private void withinBudget(Firing firing, Each each) {
+    /** One node after the other: in their order, but first those that the cluster can spare. */
+    private void withinBudget(List<Location> left, Firing firing, Each each) {
         VerbExecutor.Progress progress = firing.progress();
-        Each patient = (machine, next) -> {
-            Location node = machine.location();
-            Supplier<Optional<String>> objection = () -> guard.objection(
-                    firing.step().verb(),
-                    List.of(List.of(node.machine().name())),
-                    progress.atNanos());
-            objection.get().ifPresent(progress::heldBack);
-            waiting.until(() -> objection.get().isEmpty(), () -> {
+        if (left.isEmpty()) {
+            progress.complete();
+            return;
+        }
+        Function<Location, Optional<String>> objection = node -> guard.objection(
+                firing.step(), List.of(List.of(node.machine().name())), progress.atNanos());
+        Supplier<Optional<Location>> spared = () ->
+                left.stream().filter(node -> objection.apply(node).isEmpty()).findFirst();
+        boolean isHeldBack = spared.get().isEmpty();
+        if (isHeldBack) {
+            progress.heldBack(objection.apply(left.get(0)).orElseThrow());
+        }
+        waiting.until(() -> spared.get().isPresent() || isOver.getAsBoolean(), () -> {
+            if (!isHeldBack || !isOver.getAsBoolean()) {
+                Location next = spared.get().orElseThrow();
                 progress.heldBack("");
-                each.act(node.machine(), next);
-            });
-        };
-        inTurn(locations(firing), 0, patient, progress::complete);
+                each.act(
+                        next.machine(),
+                        () -> withinBudget(
+                                left.stream().filter(node -> node != next).toList(), firing, each));
+            }
+        });
     }
 
     void addNode(ProcessVerb.AddNode verb, Firing firing) {
@@ -247,7 +274,9 @@ final class NodeVerbs {
         int[] left = {leaving.size()};
         for (SimNode node : leaving) {
             SimCluster cluster = world.clusters().of(node.name());
+            Location location = node.location();
             decommission(cluster, node.id().orElseThrow(), () -> {
+                location.decommissioned();
                 left[0]--;
                 if (left[0] == 0) {
                     firing.progress().complete();
@@ -305,14 +334,26 @@ final class NodeVerbs {
     }
 
     private void replaceBinaries(ClusterVersion version, Firing firing) {
-        DrainOptions options = DrainOptions.DEFAULT.withShutdown();
-        withinBudget(firing, (node, next) -> {
-            Location location = node.location();
-            drain(
-                    node,
-                    options,
-                    firing,
-                    () -> boot(location.machine(), Optional.of(version), firing, next));
+        withinBudget(
+                locations(firing),
+                firing,
+                (node, next) -> replaceBinary(node.location(), version, firing, next));
+    }
+
+    /** A node that another step takes amid its drain is drained again when it is back. */
+    private void replaceBinary(
+            Location node, ClusterVersion version, Firing firing, Runnable next) {
+        Taken taken = new Taken(node);
+        drain(node.machine(), DrainOptions.DEFAULT.withShutdown(), firing, () -> {
+            if (taken.isKept()) {
+                boot(node.machine(), Optional.of(version), firing, next);
+            } else {
+                waiting.until(() -> node.machine().isReady() || isOver.getAsBoolean(), () -> {
+                    if (!isOver.getAsBoolean()) {
+                        replaceBinary(node, version, firing, next);
+                    }
+                });
+            }
         });
     }
 
@@ -355,13 +396,11 @@ final class NodeVerbs {
 
     /** Goes on when the nodes, which have just been started, are up or will not be. */
     private void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
-        List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
+        List<Taken> started = taken(nodes);
         awaitUp(nodes, () -> {
-            for (int i = 0; i < nodes.size(); i++) {
-                SimNode node = nodes.get(i).machine();
-                if (isDown(node)
-                        && node.refusal().isEmpty()
-                        && isTakenOver.get(i).getAsBoolean()) {
+            for (Taken one : started) {
+                SimNode node = one.machine();
+                if (isDown(node) && node.refusal().isEmpty() && !one.isKept()) {
                     firing.missed(
                             StepOutcome.Ending.OVERLAPPED,
                             "another step ended " + node.name() + " amid its start");
@@ -378,15 +417,14 @@ final class NodeVerbs {
      * other's quorum would wait for ever if they came one by one. Without {@code for} the step is
      * complete now, and they stay down until somebody ends it.
      */
-    private void bringBack(List<Location> nodes, Firing firing, Outage outage) {
+    private void bringBack(List<Taken> nodes, Firing firing, Outage outage) {
         OptionalLong forNanos = firing.step().forNanos();
-        List<BooleanSupplier> isTakenOver = takenOverFromNow(nodes);
         outage.onEnd(() -> {
             // One that ended itself, or that another step has had since, is none of this step's.
             List<Location> gone = nodes.stream()
-                    .filter(node -> node.machine().isRunning()
-                            || isDown(node.machine())
-                                    && !isTakenOver.get(nodes.indexOf(node)).getAsBoolean())
+                    .filter(node ->
+                            node.machine().isRunning() || isDown(node.machine()) && node.isKept())
+                    .map(Taken::node)
                     .toList();
             gone.stream()
                     .map(Location::machine)
@@ -403,8 +441,8 @@ final class NodeVerbs {
         }
     }
 
-    private static List<BooleanSupplier> takenOverFromNow(List<Location> nodes) {
-        return nodes.stream().map(node -> node.machine().isTakenOverFromNow()).toList();
+    private static List<Taken> taken(List<Location> nodes) {
+        return nodes.stream().map(Taken::new).toList();
     }
 
     /** Whether a machine has a node whose process somebody has ended. */

@@ -293,9 +293,10 @@ final class TargetResolver {
     /** As many nodes as the cluster can lose beside those that it lacks. */
     private static List<String> minority(SimCluster cluster, Set<String> named, Draw draw) {
         Set<String> away = Availability.unavailable(cluster);
-        int spared = (cluster.nodes().size() - 1) / 2 - away.size();
+        List<SimNode> members = Availability.members(cluster);
+        int spared = (members.size() - 1) / 2 - away.size();
         away.addAll(named);
-        return draw.of(cluster.nodes(), Math.max(0, spared), away);
+        return draw.of(members, Math.max(0, spared), away);
     }
 
     /**

@@ -16,10 +16,13 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.ClusterHealth.Lack;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Fires the steps of a scenario when their triggers say so, and keeps when each began and was
@@ -35,6 +38,9 @@ final class Timeline {
     private final Conditions conditions;
     private final List<StepState> steps = new ArrayList<>();
     private final List<CheckResult> checks = new ArrayList<>();
+    /** Steps that have begun, and wait until the cluster can spare their next node. */
+    private final Set<StepState> halted = new LinkedHashSet<>();
+
     private final long zeroNanos;
 
     /**
@@ -217,13 +223,18 @@ final class Timeline {
         return all;
     }
 
-    /** Steps that never fired, with what they waited for. */
+    /** Steps that never fired or did not go on, with what they waited for. */
     List<String> neverFired() {
-        return steps.stream()
+        Stream<String> waiting = steps.stream()
                 .filter(state -> state.firing.atNanos() < 0)
                 .filter(state -> state.otherwise.isEmpty() || !state.step.isDrawn())
                 .map(state -> "step " + state.step.id() + " never fired: "
-                        + (state.otherwise.isEmpty() ? state.step.trigger() : state.otherwise))
+                        + (state.otherwise.isEmpty() ? state.step.trigger() : state.otherwise));
+        return Stream.concat(
+                        waiting,
+                        halted.stream()
+                                .map(state -> "step " + state.step.id() + " did not go on: "
+                                        + state.otherwise))
                 .toList();
     }
 
@@ -236,7 +247,8 @@ final class Timeline {
         List<StepOutcome> outcomes = new ArrayList<>();
         for (StepState state : steps) {
             List<StepOutcome> own = new ArrayList<>(state.misses);
-            if (state.firing.atNanos() < 0 && !state.otherwise.isEmpty()) {
+            if (state.firing.atNanos() < 0 && !state.otherwise.isEmpty()
+                    || halted.contains(state)) {
                 own.add(outcome(state, StepOutcome.Ending.HELD_BACK, state.otherwise));
             } else if (state.firing.atNanos() < 0) {
                 own.add(outcome(
@@ -348,6 +360,11 @@ final class Timeline {
         @Override
         public void heldBack(String why) {
             state.otherwise = why;
+            if (why.isEmpty()) {
+                halted.remove(state);
+            } else if (state.firing.atNanos() >= 0) {
+                halted.add(state);
+            }
             if (!why.isEmpty()) {
                 note("step " + state.step.id() + " waits: " + why);
             }

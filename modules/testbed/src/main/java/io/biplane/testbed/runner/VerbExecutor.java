@@ -101,7 +101,7 @@ final class VerbExecutor {
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), targets::range);
         this.guard = new BudgetGuard(world.budget(), world.clusters(), targets::nameOf);
-        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, outages);
+        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, outages, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), outages);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
@@ -157,7 +157,7 @@ final class VerbExecutor {
         Predicate<SimNode> isTouched =
                 node -> effects.idle(verb, node).isEmpty() && !lasting.isUnder(verb, node.name());
         Predicate<SimNode> isSpared = node -> verb.sides().size() == 1
-                && guard.objection(verb, List.of(List.of(node.name())), progress.atNanos())
+                && guard.objection(step, List.of(List.of(node.name())), progress.atNanos())
                         .isPresent();
         return targets.resolve(step.id(), verb.sides(), isTouched.and(isSpared.negate()))
                 .or(() -> targets.resolve(step.id(), verb.sides(), isTouched));
@@ -196,8 +196,7 @@ final class VerbExecutor {
     }
 
     private Optional<String> objection(Firing firing) {
-        return guard.objection(
-                firing.step().verb(), firing.sides(), firing.progress().atNanos());
+        return guard.objection(firing.step(), firing.sides(), firing.progress().atNanos());
     }
 
     /** The same with those who have the roles now; a drawn node is another when it has died. */

@@ -122,6 +122,10 @@ final class BudgetBinder {
     private void checkNodes(
             TimelineStep step, FaultBudget budget, ClusterSpec cluster, boolean isOneOfSeveral) {
         List<NodeSpec> founders = cluster.founders();
+        if (FaultBudget.cutsItsSides(step.verb())
+                && founders.size() < cluster.nodes().size()) {
+            return; // what a majority is depends on who has joined
+        }
         int taken = takenAtLeast(step.verb(), founders, isOneOfSeveral ? cluster.name() + "." : "");
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
         if (taken > most) {

@@ -5,6 +5,8 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -46,18 +48,26 @@ public final class BudgetGuard {
     }
 
     /**
-     * Why a verb has to wait; empty when it may begin.
+     * Why a step has to wait; empty when it may begin.
      *
      * @param sides names of the nodes of each of its sides
      * @param atNanos since the run's zero
      */
-    public Optional<String> objection(Verb verb, List<List<String>> sides, long atNanos) {
+    public Optional<String> objection(TimelineStep step, List<List<String>> sides, long atNanos) {
+        Verb verb = step.verb();
         return budget.quietAt(atNanos)
-                .filter(quiet -> FaultBudget.isAbout(verb))
+                .filter(quiet -> FaultBudget.isAbout(verb)
+                        || FaultBudget.takesNodesInTurn(verb) && !isWrittenIn(quiet, step))
                 .map(quiet -> "it is quiet until " + DurationText.print(quiet.untilNanos()))
                 .or(() -> clusters.all().stream()
                         .flatMap(cluster -> objection(verb, sides, cluster).stream())
                         .findFirst());
+    }
+
+    /** Who writes a restart into a quiet window means it; none is to slip into one. */
+    private boolean isWrittenIn(FaultBudget.Quiet quiet, TimelineStep step) {
+        return step.trigger() instanceof StepTrigger.At at
+                && budget.quietAt(at.atNanos()).equals(Optional.of(quiet));
     }
 
     private Optional<String> objection(Verb verb, List<List<String>> sides, SimCluster cluster) {
@@ -66,7 +76,8 @@ public final class BudgetGuard {
             return Optional.empty();
         }
         Set<String> taken = taken(verb, sides, cluster).stream()
-                .filter(cluster::has)
+                .filter(name -> Availability.members(cluster).stream()
+                        .anyMatch(node -> node.name().equals(name)))
                 .collect(Collectors.toCollection(TreeSet::new));
         if (taken.isEmpty()) {
             return Optional.empty();
@@ -78,7 +89,8 @@ public final class BudgetGuard {
 
     /**
      * Nodes that serve nobody when the verb has begun. Of a cut, those not on its largest side, and
-     * those that it leaves without a majority; of nodes that take turns, the first.
+     * those that it leaves without a majority; of nodes that take turns, the first, or one that is
+     * away already.
      */
     private static Set<String> taken(Verb verb, List<List<String>> sides, SimCluster cluster) {
         Set<String> taken = new TreeSet<>();
@@ -94,7 +106,10 @@ public final class BudgetGuard {
             then.removeAll(Availability.unavailable(cluster));
             taken.addAll(then);
         } else if (FaultBudget.takesNodesInTurn(verb)) {
-            sides.get(0).stream().findFirst().ifPresent(taken::add);
+            Set<String> away = Availability.unavailable(cluster);
+            sides.get(0).stream()
+                    .min(Comparator.comparing(name -> !away.contains(name)))
+                    .ifPresent(taken::add);
         }
         return taken;
     }

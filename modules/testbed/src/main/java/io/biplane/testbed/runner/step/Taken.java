@@ -1,0 +1,24 @@
+package io.biplane.testbed.runner.step;
+
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.SimNode.Location;
+
+import java.util.function.BooleanSupplier;
+
+/** A node that a step answers for, until another one has had it. */
+public record Taken(Location node, BooleanSupplier isTakenOver) {
+    /** From now on. */
+    public Taken(Location node) {
+        this(node, node.machine().isTakenOverFromNow());
+    }
+
+    /** Where the node is now. */
+    public SimNode machine() {
+        return node.machine();
+    }
+
+    /** Whether no other step has had it since. */
+    public boolean isKept() {
+        return !isTakenOver.getAsBoolean();
+    }
+}
