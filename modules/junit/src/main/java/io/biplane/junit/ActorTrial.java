@@ -5,6 +5,7 @@ import io.biplane.base.random.Decisions;
 import io.biplane.junit.actors.MessageLog;
 import io.biplane.junit.actors.MildestDraws;
 import io.biplane.junit.instance.TestBody;
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.Injected;
@@ -89,7 +90,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                 thrown.add(0, crash);
             }
             if (thrown.isEmpty() && simulation.nowNanos() == 0) {
-                thrown.add(new IllegalStateException("the test lets no time pass, so nothing"
+                thrown.add(new TestMistake("the test lets no time pass, so nothing"
                         + " happened: call run(\"10s\") of an injected SimClock"));
             }
             TrialResult result = thrown.isEmpty()

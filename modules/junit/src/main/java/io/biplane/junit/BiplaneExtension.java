@@ -1,6 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
+import io.biplane.junit.bytecode.TestCode;
+import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,15 +33,17 @@ public final class BiplaneExtension
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
             ExtensionContext context) {
         TestPlan plan = TestPlan.of(context);
-        RealTimeUse.refuse(
+        TestCode code = TestCode.read(
                 context.getRequiredTestMethod(),
-                context.getRequiredTestClass(),
+                plan.test().classes(),
                 plan.scenario().ownClasses(),
                 RealTimeAllowed.class);
+        RealTimeUse.refuse(code);
+        LostAssertions.refuse(code);
         if (plan.only().isPresent()) {
             return Stream.of(SeedInvocation.wanted(plan, plan.only().get()));
         }
-        Search search = new Search(plan);
+        Search search = new Search(plan, code.lastTexts(Expect.class, "sometimes"));
         // The search comes first, so that a seed has the same number when it is found and when it
         // is kept (docs/decisions/0318). What it finds is known when it is over, and asked for
         // then.
@@ -51,7 +56,8 @@ public final class BiplaneExtension
                                         .spliterator(),
                                 0,
                                 false))
-                .flatMap(contexts -> contexts);
+                .<TestTemplateInvocationContext>flatMap(contexts -> contexts)
+                .onClose(search::refuseUntold);
     }
 
     @Override

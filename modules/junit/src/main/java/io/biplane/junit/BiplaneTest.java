@@ -29,7 +29,8 @@ import java.lang.annotation.Target;
  * {@link Cluster}, {@link VirtualCluster}, {@link Sql}, {@link Chaos}, {@link Load},
  * {@link History}, {@link SimClock} and {@link SimRandom}, which draws from the seed. A test with a
  * {@link Simulation} has no cluster: it boots actors of its own on simulated machines, which take
- * their messages in a drawn order. Each seed has an instance of the class of its own.
+ * their messages in a drawn order. Each seed has an instance of the class of its own. JUnit makes
+ * one more, outside any run, so a constructor only keeps what it is given.
  *
  * <p>A seed fails when the test throws, or when something that always has to hold did not: nothing
  * acknowledged is lost, no answer is out of order, Raft and leases are safe. Of each kind of

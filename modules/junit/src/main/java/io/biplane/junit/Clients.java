@@ -1,7 +1,10 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.Workload;
+
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -20,6 +23,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface Clients {
     /** What each client does next. It has a constructor without parameters. */
     Class<? extends Workload> value();

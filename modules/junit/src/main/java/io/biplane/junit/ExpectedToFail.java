@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -16,6 +20,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface ExpectedToFail {
     /** Which bug it is: what would be written into an issue's title. */
     String value();
@@ -25,4 +30,10 @@ public @interface ExpectedToFail {
      * too; any other exception is a failure as in any test.
      */
     Class<? extends Throwable> throwing() default AssertionError.class;
+
+    /**
+     * Words that the failure has, so that no other one passes for it: the name of a check, or some
+     * of an assertion's message. Empty: any.
+     */
+    String saying() default "";
 }

@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -10,6 +14,7 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface Nodes {
     /** At least 1. */
     int value();

@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -16,10 +20,11 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface Scenario {
     /**
-     * Path from the project's folder, else a resource of the class path; empty for what a test
-     * without a file has.
+     * Path from the project's folder, else a resource of the class path; empty for that of the
+     * class, with what that sets, or else for what a test without a file has.
      */
     String value() default "";
 

@@ -35,9 +35,15 @@ final class Search {
     private List<Found> failed = List.of();
 
     private long startedAt;
+    private boolean isTold;
 
-    Search(TestPlan plan) {
+    /**
+     * @param claimed what the test's code says has to be true sometimes, whether it gets there or
+     *     not
+     */
+    Search(TestPlan plan, List<String> claimed) {
         this.plan = plan;
+        claimed.forEach(claim -> claims.add(claim, false));
         this.kept = plan.corpus().seeds();
     }
 
@@ -60,19 +66,32 @@ final class Search {
 
     /**
      * One of each kind that no kept seed has shown, in the order in which they are kept; known bugs
-     * are not, and come last.
+     * and mistakes of the test are not, and come last.
      */
     List<Found> found() {
         Map<String, Found> kinds = new LinkedHashMap<>();
-        failed.forEach(one -> kinds.merge(
-                one.kind(),
-                one,
-                (first, next) ->
-                        new Found(first.seed(), first.kind(), first.times() + 1, first.isKnown())));
+        failed.forEach(one -> kinds.merge(one.kind(), one, (first, next) -> first.again()));
         kept.forEach(seed -> kinds.remove(kindOf(seed)));
         return kinds.values().stream()
-                .sorted(Comparator.comparing(Found::isKnown))
+                .sorted(Comparator.comparing(one -> !one.isKept()))
                 .toList();
+    }
+
+    /** A seed has had an invocation of its own. */
+    void tell() {
+        isTold = true;
+    }
+
+    /** Throws when seeds have failed and none had an invocation: the search was asked for alone. */
+    void refuseUntold() {
+        List<Found> untold =
+                failed.stream().filter(one -> !isTold && !one.isKnown()).toList();
+        if (!untold.isEmpty()) {
+            Found first = untold.get(0);
+            throw failure(FailureText.replay(plan.test(), first.seed()) + "\nseed " + first.seed()
+                    + ": " + first.kind() + "\nseeds that failed: " + untold.size()
+                    + "; run the whole test for their stories");
+        }
     }
 
     /** Whether its budget has ended, which what it found may use as well; never without one. */
@@ -89,10 +108,11 @@ final class Search {
                 all.stream().filter(one -> isAskedFor(one.seed())).toList();
         failed = all.stream()
                 .filter(TrialResult::isBroken)
-                .map(one -> new Found(one.seed(), one.kind(), 1, plan.isKnownBug(one)))
+                .map(one ->
+                        new Found(one.seed(), one.kind(), 1, plan.isKnownBug(one), plan.keeps(one)))
                 .toList();
         found().stream()
-                .filter(one -> !one.isKnown())
+                .filter(Found::isKept)
                 .forEach(one -> plan.corpus().keep(one.seed(), one.kind()));
         List<TestAbortedException> skipped =
                 results.stream().flatMap(one -> one.skipped().stream()).toList();

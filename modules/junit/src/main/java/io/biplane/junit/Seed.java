@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -13,6 +17,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface Seed {
     /** The seed, from 0 on. */
     long value();

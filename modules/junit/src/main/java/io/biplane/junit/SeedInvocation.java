@@ -31,13 +31,19 @@ import java.util.Optional;
  * @param why it is run
  * @param expected the kind of failure it showed before; empty when it may hold
  * @param limit how long it may take to make a failure smaller
+ * @param begins is told when it does
  */
 record SeedInvocation(
-        TestPlan plan, TestPlan.Wanted wanted, String why, String expected, Shrinking.Limit limit)
+        TestPlan plan,
+        TestPlan.Wanted wanted,
+        String why,
+        String expected,
+        Shrinking.Limit limit,
+        Runnable begins)
         implements TestTemplateInvocationContext {
     /** The one that was asked for. */
     static SeedInvocation wanted(TestPlan plan, TestPlan.Wanted wanted) {
-        return new SeedInvocation(plan, wanted, "", "", Shrinking.Limit.ofWanted(plan));
+        return new SeedInvocation(plan, wanted, "", "", Shrinking.Limit.ofWanted(plan), () -> {});
     }
 
     /** One that failed in an earlier run. */
@@ -47,7 +53,8 @@ record SeedInvocation(
                 new TestPlan.Wanted(seed, Part.WHOLE),
                 "failed before",
                 search.kindOf(seed),
-                Shrinking.Limit.ofRuns(search.plan()));
+                Shrinking.Limit.ofRuns(search.plan()),
+                search::tell);
     }
 
     /** One that failed in this run's search. */
@@ -58,7 +65,8 @@ record SeedInvocation(
                 new TestPlan.Wanted(found.seed(), Part.WHOLE),
                 found.kind() + times,
                 found.kind(),
-                Shrinking.Limit.of(search));
+                Shrinking.Limit.of(search),
+                search::tell);
     }
 
     @Override
@@ -72,6 +80,7 @@ record SeedInvocation(
     }
 
     private void run(ExtensionContext context) {
+        begins.run();
         long seed = wanted.seed();
         Path folder = plan.folders().report(plan.test().ofPackage(), seed);
         Trial trial = new Trial(plan, new TestBody(context), new Claims());
@@ -95,7 +104,8 @@ record SeedInvocation(
                         "fails as expected, " + plan.knownBug().get().value() + "\n" + text);
             }
             throw new AssertionFailedError(
-                    text + notTheKnownBug(result) + notKept(), result.cause().orElse(null));
+                    text + notTheKnownBug(result) + notKept(result),
+                    result.cause().orElse(null));
         }
         Attachment.publish(context, folder);
         String replay = FailureText.replay(plan.test(), seed, wanted.part());
@@ -116,13 +126,18 @@ record SeedInvocation(
         });
     }
 
-    private String notKept() {
-        return why.isEmpty() || plan.corpus().seeds().contains(wanted.seed())
+    private String notKept(TrialResult failed) {
+        return why.isEmpty() || !plan.keeps(failed) || plan.corpus().seeds().contains(wanted.seed())
                 ? ""
                 : "\nThe seed is not kept: " + plan.corpus().file() + " cannot be written.\n";
     }
 
     private String notTheKnownBug(TrialResult failed) {
+        Optional<ExpectedToFail> unsaid = plan.knownBug().filter(bug -> !failed.says(bug));
+        if (unsaid.isPresent()) {
+            return "\nThis is not what @ExpectedToFail expects: it does not say '"
+                    + unsaid.get().saying() + "'.\n";
+        }
         return failed.origin()
                 .filter(thrown -> plan.knownBug().isPresent() && !plan.isKnownBug(failed))
                 .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"

@@ -1,5 +1,9 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.OtherTests;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -13,4 +17,5 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@ExtendWith(OtherTests.class)
 public @interface Swarm {}

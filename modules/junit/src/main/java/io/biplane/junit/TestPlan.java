@@ -1,6 +1,8 @@
 package io.biplane.junit;
 
 import io.biplane.junit.bytecode.WrittenElements;
+import io.biplane.junit.instance.TestElements;
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.seeds.Corpus;
 import io.biplane.junit.seeds.Folders;
@@ -25,7 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * What a test's annotations and the configuration ask for.
@@ -62,6 +63,9 @@ record TestPlan(
             "org.junit.jupiter.api.TestFactory",
             "org.junit.jupiter.params.ParameterizedTest");
 
+    private static final List<String> CLASS_TEMPLATES = List.of(
+            "org.junit.jupiter.api.ClassTemplate", "org.junit.jupiter.params.ParameterizedClass");
+
     private static final List<Class<? extends Annotation>> OF_CLUSTERS =
             List.of(Scenario.class, Clients.class, Nodes.class, Compare.class, Swarm.class);
 
@@ -74,17 +78,18 @@ record TestPlan(
     /** @throws ExtensionConfigurationException when they make no sense, or contradict */
     static TestPlan of(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
+        TestElements elements = TestElements.of(context);
         TestName name = new TestName(
-                context.getRequiredTestClass(),
+                elements.classes(),
                 method.getName(),
-                Stream.concat(
-                                Stream.of(method),
-                                Arrays.stream(
-                                        context.getRequiredTestClass().getDeclaredConstructors()))
+                elements.called()
                         .flatMap(called -> Arrays.stream(called.getParameterTypes()))
                         .anyMatch(Injected::isWithoutClusters));
         refuseOtherKinds(name, method);
-        refuseSharedInstance(name, name.type());
+        for (Class<?> type : name.classes()) {
+            refuseSharedInstance(name, type);
+            refuseTemplate(name, type);
+        }
         BiplaneTest test =
                 AnnotationSupport.findAnnotation(method, BiplaneTest.class).orElseThrow();
         Optional<Seed> seed = AnnotationSupport.findAnnotation(method, Seed.class);
@@ -97,7 +102,7 @@ record TestPlan(
         OptionalLong only = Setting.number(context, "biplane.seed", 0, Long.MAX_VALUE);
         return new TestPlan(
                 name,
-                scenario(context, name),
+                scenario(elements, name),
                 new SeedRange(
                         (int) seeds,
                         only(
@@ -149,49 +154,45 @@ record TestPlan(
                                 + " has, each has its own: make it static, or a @BeforeEach");
             }
         }
-        if (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())) {
-            refuseSharedInstance(name, type.getEnclosingClass());
-        }
     }
 
-    private static TestScenario scenario(ExtensionContext context, TestName name) {
+    /** By name: JUnit has such classes from 5.13 on. */
+    private static void refuseTemplate(TestName name, Class<?> type) {
+        Arrays.stream(type.getAnnotations())
+                .map(Annotation::annotationType)
+                .filter(written -> CLASS_TEMPLATES.contains(written.getName()))
+                .findFirst()
+                .ifPresent(written -> {
+                    throw refused(
+                            name,
+                            "@BiplaneTest and @" + written.getSimpleName()
+                                    + " contradict, all cases would keep their seeds in one file:"
+                                    + " write a subclass for each, or vary the scenario by @Compare");
+                });
+    }
+
+    private static TestScenario scenario(TestElements elements, TestName name) {
         if (name.isWithoutClusters()) {
-            refuseClusters(context, name);
+            refuseClusters(elements.method(), name);
         }
         TestScenario.Builder scenario = new TestScenario.Builder(name);
-        find(context, Scenario.class).ifPresent(scenario::file);
-        find(context, Nodes.class)
-                .ifPresent(nodes -> scenario.nodes(
-                        nodes.value(),
-                        find(context, Scenario.class),
-                        find(context, Compare.class)));
-        find(context, Compare.class).ifPresent(scenario::compare);
-        find(context, Swarm.class).ifPresent(swarm -> scenario.swarming());
-        return scenario.build(find(context, Clients.class));
+        scenario.file(elements.all(Scenario.class));
+        elements.nearest(Nodes.class).ifPresent(scenario::nodes);
+        elements.nearest(Compare.class).ifPresent(scenario::compare);
+        elements.nearest(Swarm.class).ifPresent(swarm -> scenario.swarming());
+        return scenario.build(elements.nearest(Clients.class));
     }
 
     /** Those of a class may be meant for its other tests. */
-    private static void refuseClusters(ExtensionContext context, TestName name) {
+    private static void refuseClusters(Method method, TestName name) {
         for (Class<? extends Annotation> of : OF_CLUSTERS) {
-            if (AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), of)) {
+            if (AnnotationSupport.isAnnotated(method, of)) {
                 throw refused(
                         name,
                         "@" + of.getSimpleName() + " is about a cluster, and a test that is given a"
                                 + " Simulation has none: remove one of the two");
             }
         }
-    }
-
-    /** On the method, else on its class or one around that. */
-    private static <A extends Annotation> Optional<A> find(
-            ExtensionContext context, Class<A> type) {
-        Optional<A> found = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), type);
-        for (Class<?> in = context.getRequiredTestClass();
-                found.isEmpty() && in != null;
-                in = in.getEnclosingClass()) {
-            found = AnnotationSupport.findAnnotation(in, type);
-        }
-        return found;
     }
 
     private static void refuseOtherKinds(TestName name, Method method) {
@@ -263,6 +264,12 @@ record TestPlan(
     /** Whether a failure is the bug that the test is there to show. */
     boolean isKnownBug(TrialResult failed) {
         return knownBug.filter(failed::shows).isPresent();
+    }
+
+    /** Whether the seed of a failure is worth running from now on. */
+    boolean keeps(TrialResult failed) {
+        return !isKnownBug(failed)
+                && failed.origin().filter(TestMistake.class::isInstance).isEmpty();
     }
 
     /** Seeds that failed once. */

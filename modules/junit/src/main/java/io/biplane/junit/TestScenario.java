@@ -5,6 +5,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.testbed.runner.own.OwnClass;
 
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What is simulated for a test.
@@ -85,13 +85,15 @@ record TestScenario(
 
     /** Puts annotations together. */
     static final class Builder {
-        private final TestName test;
         /**
          * Versions lie on the heap: the run is the same, event by event, and needs none of the
          * flags that Chronicle Map asks of a JVM.
          */
-        private Overrides overrides = Overrides.NONE.with("storage", "heap", "@BiplaneTest");
+        private static final Overrides ON_HEAP =
+                Overrides.NONE.with("storage", "heap", "@BiplaneTest");
 
+        private final TestName test;
+        private Overrides overrides = ON_HEAP;
         private String path = "";
         private boolean isSwarming;
 
@@ -99,8 +101,16 @@ record TestScenario(
             this.test = test;
         }
 
-        void file(Scenario scenario) {
+        /** @param written the nearest first; one without a file changes that of the next */
+        void file(List<Scenario> written) {
+            if (written.isEmpty()) {
+                return;
+            }
+            Scenario scenario = written.get(0);
             path = scenario.value();
+            if (path.isEmpty()) {
+                file(written.subList(1, written.size()));
+            }
             for (String setting : scenario.set()) {
                 int equals = setting.indexOf('=');
                 if (equals < 1) {
@@ -116,20 +126,24 @@ record TestScenario(
             }
         }
 
-        void nodes(int count, Optional<Scenario> scenario, Optional<Compare> compare) {
-            Stream.concat(
-                            scenario.stream().flatMap(one -> Arrays.stream(one.set())),
-                            compare.stream().map(one -> one.key() + "="))
-                    .filter(setting -> setting.matches("clusters\\.[^.=]+\\.nodes=.*"))
+        void nodes(Nodes nodes) {
+            String annotation = "@Nodes(" + nodes.value() + ")";
+            refuseAnother("clusters.*.nodes", annotation);
+            overrides =
+                    overrides.with("clusters.*.nodes", String.valueOf(nodes.value()), annotation);
+        }
+
+        private void refuseAnother(String key, String annotation) {
+            overrides.settings().stream()
+                    .skip(ON_HEAP.settings().size())
+                    .filter(other -> KeyPath.parse(other.path()).meets(KeyPath.parse(key)))
                     .findFirst()
-                    .ifPresent(setting -> {
+                    .ifPresent(other -> {
                         throw TestPlan.refused(
                                 test,
-                                "@Nodes(" + count + ") and " + setting.replaceFirst("=.*", "")
-                                        + " of @Scenario or @Compare contradict: remove one of the two");
+                                annotation + " and " + other.flag()
+                                        + " contradict: remove one of the two");
                     });
-            overrides = overrides.with(
-                    "clusters.*.nodes", String.valueOf(count), "@Nodes(" + count + ")");
         }
 
         void compare(Compare compare) {
@@ -139,10 +153,12 @@ record TestScenario(
                         "@Compare(key = \"" + compare.key() + "\"): name at least two values, or"
                                 + " set one by @Scenario(set = \"" + compare.key() + "=…\")");
             }
+            String annotation = "@Compare(key = \"" + compare.key() + "\")";
+            refuseAnother(compare.key(), annotation);
             overrides = overrides.with(
-                    "compare",
-                    "{ \"" + compare.key() + "\": " + quoted(compare.values()) + " }",
-                    "@Compare(key = \"" + compare.key() + "\")");
+                    "compare.\"" + compare.key() + "\"",
+                    quoted(compare.values()).toString(),
+                    annotation);
         }
 
         private static List<String> quoted(String... values) {

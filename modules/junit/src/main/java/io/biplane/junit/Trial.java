@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import io.biplane.junit.instance.TestBody;
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.logs.NodesOffConsole;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
@@ -17,6 +18,7 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -82,7 +84,7 @@ final class Trial {
             Set<Removable> removable = EnumSet.allOf(Removable.class);
             boolean isOver = result.cause().isPresent();
             // A step is cut off by any end that comes earlier.
-            if (isOver || result.kind().startsWith("strict ")) {
+            if (isOver || CheckResult.isOfStrict(result.kind())) {
                 removable.remove(Removable.END);
             }
             boolean isOfMany = result.broken()
@@ -273,7 +275,7 @@ final class Trial {
             if (plan.scenario().hasStory()) {
                 run.runUntil(Math.max(run.nowNanos(), run.scenario().horizonNanos()));
             } else if (run.nowNanos() - from <= trace.nanosOfSteps() && !isCutShort) {
-                thrown = Optional.of(new IllegalStateException(
+                thrown = Optional.of(new TestMistake(
                         "the test lets no time pass, so nothing happened: call run(\"10s\") of an"
                                 + " injected SimClock, or name a @Scenario"));
             } else if (!isCutShort) {

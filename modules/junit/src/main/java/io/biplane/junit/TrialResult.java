@@ -154,9 +154,16 @@ record TrialResult(
 
     /** Whether this failure may be a known bug, rather than a mistake of the test itself. */
     boolean shows(ExpectedToFail bug) {
-        return origin().map(thrown -> InvariantViolation.isIn(thrown)
-                        || (bug.throwing().isInstance(thrown) && !(thrown instanceof TestMistake)))
-                .orElse(true);
+        return says(bug)
+                && origin().map(thrown -> InvariantViolation.isIn(thrown)
+                                || (bug.throwing().isInstance(thrown)
+                                        && !(thrown instanceof TestMistake)))
+                        .orElse(true);
+    }
+
+    /** Whether it has the words of a known bug. */
+    boolean says(ExpectedToFail bug) {
+        return (kind + "\n" + detail).contains(bug.saying());
     }
 
     boolean isBroken() {

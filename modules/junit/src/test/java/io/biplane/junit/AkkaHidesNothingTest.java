@@ -16,6 +16,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
 import io.biplane.junit.sim.SimClock;
+import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
@@ -170,6 +171,11 @@ class AkkaHidesNothingTest {
             runsHere(simulation, clock, ConfigFactory.load());
         }
 
+        @BiplaneTest(seeds = 1)
+        void simulatedConfig(Simulation simulation, SimClock clock) {
+            runsHere(simulation, clock, Host.closedConfig(ConfigFactory.empty()));
+        }
+
         private static void runsHere(Simulation simulation, SimClock clock, Config defaults) {
             Config config = ConfigFactory.parseString(
                             "db { type = PinnedDispatcher, executor = thread-pool-executor }")
@@ -235,7 +241,8 @@ class AkkaHidesNothingTest {
                 "noJitter",
                 "simulatedPool",
                 "ownDispatcher",
-                "loadedConfig"
+                "loadedConfig",
+                "simulatedConfig"
             })
     void it_holds(String name) {
         assertThat(messages(name)).isEmpty();

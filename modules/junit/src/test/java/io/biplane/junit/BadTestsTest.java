@@ -316,7 +316,7 @@ class BadTestsTest {
                         NoCluster.class, "@Nodes is about a cluster, and a test that is given"),
                 Arguments.of(NegativeSeed.class, "@Seed(-3): name a whole number from 0 on"),
                 Arguments.of(NothingToCompare.class, "version\"): name at least two values"),
-                Arguments.of(MisspeltKey.class, "@Compare(key = \"clusters.*.versoin\"):1:26: "),
+                Arguments.of(MisspeltKey.class, "@Compare(key = \"clusters.*.versoin\"):1:2: "),
                 Arguments.of(NobodysType.class, "may have parameters of the types SimClock"),
                 Arguments.of(UnitLeftOut.class, "'10' has no unit, write it like 250ms or 10s"),
                 Arguments.of(Namesakes.class, "two tests with @BiplaneTest have this name"));

@@ -25,7 +25,7 @@ final class AkkaUse {
             return Optional.of("take withRoundRobinRouting");
         }
         if (call.owner().endsWith("/Routers") && calls(call, "group") && !isRouted(call, all)) {
-            return Optional.of("a group routes at random; add withRoundRobinRouting");
+            return Optional.of("a group routes at random; add withRoundRobinRouting in this file");
         }
         if (calls(call, "restartWithBackoff") && !call.isAfterZero()) {
             return Optional.of("its jitter is real chance; write 0.0 for the random factor");
@@ -37,15 +37,15 @@ final class AkkaUse {
 
     /** Whether the same source file tells a group router how to route. */
     private static boolean isRouted(Reference group, List<Reference> all) {
-        String file = group.place().substring(0, group.place().lastIndexOf(':') + 1);
         return all.stream()
-                .filter(call -> call.place().startsWith(file))
-                .filter(call -> call.owner().equals(TYPED + "javadsl/GroupRouter"))
+                .filter(call -> call.file().equals(group.file()))
+                .filter(call ->
+                        call.owner().startsWith(TYPED) && call.owner().endsWith("/GroupRouter"))
                 .anyMatch(call -> calls(call, "withRoundRobinRouting")
                         || calls(call, "withConsistentHashingRouting"));
     }
 
     private static boolean calls(Reference call, String method) {
-        return call.method().startsWith(method + "(");
+        return call.name().equals(method);
     }
 }

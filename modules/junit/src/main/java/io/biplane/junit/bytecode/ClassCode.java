@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What the methods of one class refer to.
@@ -42,7 +43,9 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         /** Makes an instance. */
         NEW,
         /** Reads or writes a static field. */
-        FIELD
+        FIELD,
+        /** Has given the method to a future as its callback, and drops what comes of that. */
+        DROPPED_CALLBACK
     }
 
     /**
@@ -50,9 +53,36 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
      *
      * @param method name and descriptor; empty where none is called
      * @param place file and line
-     * @param isAfterZero whether the constant 0.0 was loaded since the reference before it
+     * @param constants the number 0.0 and texts, where loaded since the reference before it; a text
+     *     only when it was the last value
      */
-    record Reference(Kind kind, String owner, String method, String place, boolean isAfterZero) {}
+    record Reference(Kind kind, String owner, String method, String place, List<Object> constants) {
+        /** Of the method. */
+        String name() {
+            return method.substring(0, Math.max(0, method.indexOf('(')));
+        }
+
+        String file() {
+            return place.substring(0, place.lastIndexOf(':'));
+        }
+
+        boolean isAfterZero() {
+            return constants.contains(0.0);
+        }
+
+        Optional<String> lastText() {
+            return constants.stream()
+                    .filter(String.class::isInstance)
+                    .map(String.class::cast)
+                    .findFirst();
+        }
+
+        /** {@code ShopTest.java:17 Thread.sleep}. */
+        String told() {
+            return place + " " + owner.substring(owner.lastIndexOf('/') + 1)
+                    + (name().equals("<init>") ? "" : "." + name());
+        }
+    }
 
     /** @param allowed descriptor of the annotation of what is not to be read */
     static ClassCode read(byte[] bytes, String allowed) {
@@ -101,11 +131,19 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
 
     /** Reads one method. */
     private static final class Body extends MethodVisitor {
+        private static final Pattern TAKES_CALLBACK =
+                Pattern.compile("java/util/concurrent/(CompletionStage|CompletableFuture)"
+                        + "\\.(then|whenComplete|handle|exceptionally).*");
+
         private final List<Reference> references;
         private final String file;
         private final String allowed;
+        private final List<Object> constants = new ArrayList<>();
+
+        /** Those of the references that are lambdas, or name a method without calling it. */
+        private final List<Reference> handles = new ArrayList<>();
+
         private int line;
-        private boolean isAfterZero;
         private boolean isAllowed;
 
         Body(List<Reference> references, String file, String allowed) {
@@ -128,7 +166,46 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
 
         @Override
         public void visitInsn(int opcode) {
-            isAfterZero |= opcode == Opcodes.DCONST_0;
+            forgetText();
+            if (opcode == Opcodes.DCONST_0) {
+                constants.add(0.0);
+            } else if (opcode == Opcodes.POP) {
+                noteDroppedCallback();
+            }
+        }
+
+        @Override
+        public void visitLdcInsn(Object constant) {
+            forgetText();
+            if (constant instanceof String) {
+                constants.add(constant);
+            }
+        }
+
+        @Override
+        public void visitVarInsn(int opcode, int variable) {
+            forgetText();
+        }
+
+        private void forgetText() {
+            constants.removeIf(String.class::isInstance);
+        }
+
+        private void noteDroppedCallback() {
+            int at = references.size() - 1;
+            if (at < 1
+                    || !TAKES_CALLBACK
+                            .matcher(references.get(at).owner() + "."
+                                    + references.get(at).name())
+                            .matches()) {
+                return;
+            }
+            // The callback is the last argument, or stands before an executor.
+            boolean hasExecutor = references.get(at - 1).method().endsWith("Executor;");
+            Reference callback = references.get(Math.max(0, at - (hasExecutor ? 2 : 1)));
+            if (handles.contains(callback)) {
+                add(Kind.DROPPED_CALLBACK, callback.owner(), callback.method());
+            }
         }
 
         @Override
@@ -140,6 +217,7 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            forgetText();
             if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
                 add(Kind.FIELD, owner, "");
             }
@@ -155,6 +233,7 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         @Override
         public void visitInvokeDynamicInsn(
                 String name, String descriptor, Handle bootstrap, Object... arguments) {
+            forgetText();
             for (Object argument : arguments) {
                 if (argument instanceof Handle handle
                         && handle.getTag() >= Opcodes.H_INVOKEVIRTUAL) {
@@ -174,13 +253,17 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
                     isVirtual ? Kind.VIRTUAL : Kind.DIRECT,
                     handle.getOwner(),
                     handle.getName() + handle.getDesc());
+            if (!isAllowed) {
+                handles.add(references.get(references.size() - 1));
+            }
         }
 
         private void add(Kind kind, String owner, String method) {
             if (!isAllowed) {
-                references.add(new Reference(kind, owner, method, file + ":" + line, isAfterZero));
+                references.add(new Reference(
+                        kind, owner, method, file + ":" + line, List.copyOf(constants)));
             }
-            isAfterZero = false;
+            constants.clear();
         }
     }
 }

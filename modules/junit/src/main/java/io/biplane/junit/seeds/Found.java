@@ -7,5 +7,11 @@ package io.biplane.junit.seeds;
  * @param kind the same for all seeds that failed in that way
  * @param times seeds that did
  * @param isKnown whether it is the bug that the test is there to show
+ * @param isKept whether its seed is to run from now on
  */
-public record Found(long seed, String kind, int times, boolean isKnown) {}
+public record Found(long seed, String kind, int times, boolean isKnown, boolean isKept) {
+    /** With one seed more. */
+    public Found again() {
+        return new Found(seed, kind, times + 1, isKnown, isKept);
+    }
+}

@@ -51,16 +51,19 @@ public final class Injected {
     }
 
     /**
-     * What a parameter of a known type is given. A {@link Simulation} and its {@link SimRandom} are
-     * null where none runs: that is a parameter of the instance that JUnit made, which is not used.
+     * What a parameter of a known type is given. Where no simulation runs, it is one of the
+     * instance that JUnit made, which is not used: a {@link Simulation} is null then.
      */
     public static Object of(Class<?> type) {
         if (TYPES.contains(type)) {
             return Confined.of(type, ALL.get(TYPES.indexOf(type)));
         }
         Simulation simulation = RunningTest.simulationOrNull();
-        return type == Simulation.class || simulation == null
-                ? simulation
+        if (type == Simulation.class) {
+            return simulation;
+        }
+        return simulation == null
+                ? new SimRandom(0, RANDOM_STREAM)
                 : simulation.random(RANDOM_STREAM);
     }
 

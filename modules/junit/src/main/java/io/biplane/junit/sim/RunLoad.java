@@ -1,6 +1,7 @@
 package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
@@ -77,6 +78,13 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public Load since(Duration from) {
+        long horizonNanos = RunningTest.here().run().scenario().horizonNanos();
+        if (from.toNanos() >= horizonNanos) {
+            throw new TestMistake("no operation is due from " + DurationText.print(from.toNanos())
+                    + " on: clients stop at the scenario's horizon of "
+                    + DurationText.print(horizonNanos)
+                    + "; make that longer, in the file or by @Scenario(set = \"horizon=…\")");
+        }
         return new RunLoad(name, from.toNanos());
     }
 }

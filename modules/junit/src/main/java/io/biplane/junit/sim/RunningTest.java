@@ -110,7 +110,10 @@ public final class RunningTest {
     /** An error to throw, which fails this thread's test whoever catches it, as Akka may. */
     static AssertionError broken(String claim) {
         AssertionError broken = new AssertionError(claim);
-        Optional.ofNullable(HERE.get()).ifPresent(test -> test.complaints.add(broken));
+        Optional.ofNullable(HERE.get())
+                .ifPresentOrElse(
+                        test -> test.complaints.add(broken),
+                        () -> broken.addSuppressed(SeedThread.noRunHere()));
         return broken;
     }
 
@@ -208,8 +211,7 @@ public final class RunningTest {
         try {
             return DurationText.parse(duration);
         } catch (BadValue bad) {
-            throw new IllegalArgumentException(
-                    bad.getMessage() + ", write it like 250ms or 10s", bad);
+            throw new TestMistake(bad.getMessage() + ", write it like 250ms or 10s", bad);
         }
     }
 

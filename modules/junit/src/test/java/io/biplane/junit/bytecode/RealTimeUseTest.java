@@ -119,7 +119,8 @@ class RealTimeUseTest {
 
     private static void search(String method) throws ReflectiveOperationException {
         Class<?> test = project.loadClass("shop.ShopTest");
-        RealTimeUse.refuse(test.getMethod(method), test, List.of(), RealTimeAllowed.class);
+        RealTimeUse.refuse(TestCode.read(
+                test.getMethod(method), List.of(test), List.of(), RealTimeAllowed.class));
     }
 
     @ParameterizedTest

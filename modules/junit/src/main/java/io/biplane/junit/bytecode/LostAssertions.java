@@ -1,0 +1,60 @@
+package io.biplane.junit.bytecode;
+
+import io.biplane.junit.bytecode.ClassCode.Kind;
+import io.biplane.junit.bytecode.ClassCode.Reference;
+
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+import java.util.List;
+
+/**
+ * Finds assertions that cannot fail a test: a future keeps what its callback throws, and the test
+ * drops that future.
+ */
+public final class LostAssertions {
+    private static final List<String> LIBRARIES = List.of(
+            "org/junit/jupiter/api/Assertions",
+            "org/junit/Assert",
+            "org/assertj/",
+            "org/hamcrest/MatcherAssert",
+            "com/google/common/truth/");
+
+    private LostAssertions() {}
+
+    /**
+     * Lets a test pass that has none.
+     *
+     * @throws ExtensionConfigurationException with file and line of each
+     */
+    public static void refuse(TestCode code) {
+        List<String> places = code.references().stream()
+                .filter(callback -> callback.kind() == Kind.DROPPED_CALLBACK)
+                .flatMap(callback -> reachedBy(callback, code).stream()
+                        .filter(reached -> asserts(reached, callback, code)))
+                .map(Reference::place)
+                .distinct()
+                .toList();
+        if (!places.isEmpty()) {
+            throw new ExtensionConfigurationException(code.name()
+                    + " asserts in the callback of a future that nobody looks at, so it would pass"
+                    + " whatever is seen there:\n  " + String.join("\n  ", places)
+                    + "\nKeep that future, await(future::isDone) and join() it; or say"
+                    + " Expect.always, which fails a test anywhere.");
+        }
+    }
+
+    private static List<Reference> reachedBy(Reference callback, TestCode code) {
+        ReachedCode reached = new ReachedCode(code.project());
+        reached.callAlone(callback);
+        return reached.references();
+    }
+
+    /** An {@code assert} in the code that is tested is that code's own matter. */
+    private static boolean asserts(Reference reached, Reference callback, TestCode code) {
+        return LIBRARIES.stream().anyMatch(reached.owner()::startsWith)
+                || reached.kind() == Kind.NEW
+                        && reached.owner().equals("java/lang/AssertionError")
+                        && code.isOfTheTest(callback.owner())
+                        && reached.file().equals(callback.file());
+    }
+}

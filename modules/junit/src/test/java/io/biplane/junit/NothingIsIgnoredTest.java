@@ -1,0 +1,268 @@
+package io.biplane.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.biplane.base.random.SimRandom;
+import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.Load;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.kernel.sim.Simulation;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** What a test says is heeded wherever it stands, or the test is refused; it never just passes. */
+class NothingIsIgnoredTest {
+    @TempDir
+    Path folder;
+
+    @Scenario("missing.yaml")
+    abstract static class WithFile {}
+
+    static class Inherits extends WithFile {
+        @BiplaneTest(seeds = 1)
+        void runs(SimClock clock) {}
+    }
+
+    @Scenario("too-slow.yaml")
+    static class SetsAndCompares {
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "horizon=300ms")
+        @Compare(
+                key = "load.kv.clients",
+                values = {"1", "2"})
+        void runs(SimClock clock) {}
+    }
+
+    static class Contradicts {
+        @BiplaneTest
+        @Scenario(set = "version=24.3")
+        @Compare(
+                key = "clusters.sim.version",
+                values = {"24.1", "25.2"})
+        void runs(SimClock clock) {}
+    }
+
+    static class Plain {
+        @Test
+        @Seed(3)
+        void runs() {}
+    }
+
+    @ParameterizedClass
+    @ValueSource(booleans = true)
+    static class Cases {
+        @Parameter
+        boolean isBroken;
+
+        @BiplaneTest
+        void runs(SimClock clock) {}
+    }
+
+    static class BehindTheHorizon {
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = "too-slow.yaml",
+                set = {"load.kv.keys=10", "expect={}"})
+        void runs(Load load) {
+            assertEquals(0, load.since(Duration.ofSeconds(1)).errors());
+        }
+    }
+
+    static class Prepared {
+        private static long began;
+
+        @BeforeAll
+        static void begin() {
+            began = System.nanoTime();
+        }
+
+        @BiplaneTest
+        void runs(SimClock clock) {
+            clock.run(began % 2 + 1 + "s");
+        }
+    }
+
+    static class Sleeps {
+        static class Worker extends Thread {}
+
+        @BiplaneTest
+        void runs(SimClock clock) throws InterruptedException {
+            Worker.sleep(1);
+        }
+    }
+
+    static class Waits {
+        @BiplaneTest
+        void runs(SimClock clock) throws InterruptedException {
+            assertEquals(false, new CountDownLatch(1).await(1, TimeUnit.MILLISECONDS));
+        }
+    }
+
+    static class NeverGetsThere {
+        @BiplaneTest(seeds = 2)
+        void runs(Simulation simulation, SimClock clock) {
+            clock.run("1s");
+            if (clock.now().isZero()) {
+                Expect.sometimes(true, "time stood still");
+            }
+        }
+    }
+
+    static class DropsItsFuture {
+        @BiplaneTest(seeds = 1)
+        void runs(Simulation simulation, SimClock clock) {
+            CompletableFuture.completedFuture(1).thenAccept(one -> assertEquals(2, one));
+            clock.run("1s");
+        }
+    }
+
+    static class AnotherBug {
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "money is lost", saying = "cents")
+        void runs(Simulation simulation) {
+            fail("no ticket");
+        }
+    }
+
+    static Stream<Arguments> it_is_red() {
+        return Stream.of(
+                Arguments.of(Inherits.class, "@Scenario(\"missing.yaml\"): there is no such file"),
+                Arguments.of(SetsAndCompares.class, "keys=20,clients=2 kv.p99 < 1"),
+                Arguments.of(Contradicts.class, "@Scenario(set = \"version=24.3\") contradict"),
+                Arguments.of(Plain.class, "@Seed does nothing to this test"),
+                Arguments.of(Cases.class, "@BiplaneTest and @ParameterizedClass contradict"),
+                Arguments.of(BehindTheHorizon.class, "no operation is due from 1s on"),
+                Arguments.of(Prepared.class, "System.nanoTime"),
+                Arguments.of(Sleeps.class, "Worker.sleep"),
+                Arguments.of(Waits.class, "CountDownLatch.await"),
+                Arguments.of(NeverGetsThere.class, "with none of 2 seeds time stood still"),
+                Arguments.of(DropsItsFuture.class, "a future that nobody looks at"),
+                Arguments.of(AnotherBug.class, "it does not say 'cents'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void it_is_red(Class<?> test, String told) {
+        assertThat(Launched.run(test, folder, "biplane.shrink", "0").messages())
+                .singleElement()
+                .asString()
+                .contains(told);
+    }
+
+    static class LooksAtItsFuture {
+        @BiplaneTest(seeds = 1)
+        void runs(Simulation simulation, SimClock clock) {
+            CompletableFuture<Integer> one = CompletableFuture.completedFuture(1);
+            one.thenAccept(seen -> assertEquals(1, seen)).join();
+            one.thenAccept(seen -> Expect.always(seen == 1, "it is one"));
+            clock.run("1s");
+        }
+    }
+
+    static class OwnActors {
+        OwnActors(SimRandom random) {
+            random.nextLong();
+        }
+
+        @BeforeEach
+        void boot(Simulation simulation) {}
+
+        @BiplaneTest(seeds = 1)
+        void runs(SimClock clock) {
+            assertEquals(Duration.ZERO, clock.now());
+            clock.run("1s");
+        }
+    }
+
+    @RealTimeAllowed("it is printed")
+    static class Allowed {
+        @Nested
+        class Inside {
+            @BiplaneTest(seeds = 1)
+            void runs(Simulation simulation, SimClock clock) {
+                System.nanoTime();
+                clock.run("1s");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {LooksAtItsFuture.class, OwnActors.class, Allowed.class})
+    void it_is_green(Class<?> test) {
+        assertThat(Launched.run(test, folder).lines()).containsExactly("successful seeds 1 to 1");
+    }
+
+    abstract static class Contract {
+        @Nested
+        class Inside {
+            @BiplaneTest(seeds = 1)
+            void runs(Simulation simulation) {
+                fail("broken");
+            }
+        }
+    }
+
+    static class Implementation extends Contract {}
+
+    @Test
+    void an_inherited_inner_class_is_that_of_its_heir() {
+        String heir = Implementation.class.getName();
+
+        assertThat(Launched.run(Implementation.class, folder).messages())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "mvn test -Dtest='" + heir + "#runs," + Contract.Inside.class.getName());
+        assertThat(folder.resolve("corpus").resolve(heir + "$Inside.runs.seeds"))
+                .exists();
+    }
+
+    @Test
+    void a_search_that_is_run_alone_tells_what_has_failed() {
+        String search =
+                Launched.run(Implementation.class, folder).nodes().get(0).getUniqueId();
+
+        assertThat(Launched.run(DiscoverySelectors.selectUniqueId(search), folder)
+                        .messages())
+                .singleElement()
+                .asString()
+                .contains("-Dbiplane.seed=1\nseed 1: AssertionFailedError");
+    }
+
+    static class Mistaken {
+        @BiplaneTest(seeds = 1)
+        void runs(Simulation simulation, SimClock clock) {
+            clock.run("10");
+        }
+    }
+
+    @Test
+    void a_mistake_of_the_test_keeps_no_seed() {
+        assertThat(Launched.run(Mistaken.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("write it like 250ms")
+                .doesNotContain("not kept");
+        assertThat(folder.resolve("corpus")).doesNotExist();
+    }
+}
