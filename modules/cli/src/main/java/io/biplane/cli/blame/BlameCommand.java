@@ -4,6 +4,7 @@ import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.Jobs;
 import io.biplane.cli.flags.OutFile;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
@@ -140,8 +141,7 @@ public final class BlameCommand implements Callable<Integer> {
     }
 
     private Blaming.Means means() {
-        int threads = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
-        atLeast(1, "--jobs", threads);
+        int threads = Jobs.of(jobs);
         atLeast(1, "--moments", moments);
         atLeast(1, "--futures", futures);
         long nanos = BudgetText.nanos("--budget", budget, "0s; write --budget 5m");

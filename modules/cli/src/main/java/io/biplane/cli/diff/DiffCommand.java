@@ -86,9 +86,8 @@ public final class DiffCommand implements Callable<Integer> {
                     + " scenario file what is to be changed: biplane diff FILE --set PATH=VALUE");
         }
         Path other = second.orElse(first);
-        if (!flags.isEmpty() && Files.isDirectory(other)) {
-            throw CommandFailure.usage(
-                    String.join(" ", flags) + " changes a file, and " + other + " is a past run");
+        if (Files.isDirectory(other)) {
+            scenarioFlags.refuseFor(other);
         }
         Side one = Files.isDirectory(first)
                 ? Side.ofRun(first, buildId)

@@ -2,6 +2,7 @@ package io.biplane.cli.failover;
 
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.Jobs;
 import io.biplane.cli.flags.OutFile;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
@@ -83,7 +84,7 @@ public final class FailoverCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Runs at the same time; as many as there are processors by default. No "
                     + "influence on results.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--csv",
@@ -111,9 +112,7 @@ public final class FailoverCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--failures " + failures + " is not between 1 and " + FAILURES_MAX);
         }
-        if (jobs < 1) {
-            throw CommandFailure.usage("--jobs has to be 1 or more, is " + jobs);
-        }
+        int threadCount = Jobs.of(jobs);
         List<Failure> failing = Kinds.among(Failure.values(), only);
         List<Departure> going = Kinds.among(Departure.values(), only);
         csv.ifPresent(file -> OutFile.check("--csv", file, ".csv"));
@@ -125,7 +124,7 @@ public final class FailoverCommand implements Callable<Integer> {
         FailoverTable ranges = new FailoverTable();
         DepartureTable clients = new DepartureTable();
         try (Interruption.Polling polling = environment.interruption().poll();
-                VariantThreads threads = VariantThreads.of(jobs)) {
+                VariantThreads threads = VariantThreads.of(threadCount)) {
             // All runs are begun before any is waited for: no thread idles at the end of a cell.
             List<Runnable> entries = new ArrayList<>();
             for (Failure failure : failing) {

@@ -122,10 +122,7 @@ public final class RunFlags {
 
     /** How many of a run's variants run at the same time. */
     public int jobs(int variants) {
-        int most = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
-        if (most < 1) {
-            throw CommandFailure.usage("--jobs has to be 1 or more, is " + most);
-        }
+        int most = Jobs.of(jobs);
         return Math.min(most, variants);
     }
 

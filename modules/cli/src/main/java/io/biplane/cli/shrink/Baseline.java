@@ -19,6 +19,7 @@ import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Size;
@@ -189,11 +190,16 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
      * Without those that made its rows it would fail for that reason alone.
      */
     List<String> demandedOf() {
+        List<String> failed = judged.run().variants().stream()
+                .flatMap(variant -> variant.checks().stream())
+                .filter(failure::includes)
+                .map(CheckResult::name)
+                .toList();
         List<String> statements = new ArrayList<>();
         for (FaultWindow window : judged.fired()) {
             if (scenario.steps(window.step()).get(0).verb() instanceof AdminVerb.Sql) {
                 statements.add(window.step());
-                if (failure.name().equals("step " + window.step())) {
+                if (failed.contains("step " + window.step())) {
                     return statements;
                 }
             }
@@ -215,10 +221,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                                 .filter(found -> found.threshold().text().equals(failure.name()))
                                 .mapToLong(found -> found.untilNanos()),
                         variant.checks().stream()
-                                .filter(found -> found.outcome() == Outcome.BROKEN)
-                                .filter(found -> found.name().equals(failure.name()))
-                                // How a step went is known at the end, and told with its beginning.
-                                .filter(found -> !found.name().startsWith("strict "))
+                                .filter(failure::includes)
+                                .filter(found -> !CheckResult.isOfStrict(found.name()))
                                 .flatMapToLong(found -> found.atNanos().stream())
                                 .filter(at -> at > 0)));
         long end = judged.run().isStopped()

@@ -4,6 +4,7 @@ import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.Jobs;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.cli.process.BuildId;
@@ -80,10 +81,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         long budgetNanos = BudgetText.nanos("--budget", budget, "0s; write --budget 60s");
-        int threads = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
-        if (threads < 1) {
-            throw CommandFailure.usage("--jobs has to be 1 or more, is " + threads);
-        }
+        int threads = Jobs.of(jobs);
         try (Interruption.Polling polling = environment.interruption().poll()) {
             Failing failing = Failing.of(target, "shrink", scenarioFlags, environment);
             Result result = new Result(out.orElseGet(failing::defaultOut), target);

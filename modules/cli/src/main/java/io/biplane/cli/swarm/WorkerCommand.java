@@ -2,6 +2,7 @@ package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.Jobs;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
@@ -66,10 +67,7 @@ public final class WorkerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int slots = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
-        if (slots < 1) {
-            throw CommandFailure.usage("--jobs has to be 1 or more, is " + slots);
-        }
+        int slots = Jobs.of(jobs);
         SwarmWorker.Settings settings = new SwarmWorker.Settings(
                 address("--join", join),
                 address("--bind", bind.matches(".*:[0-9]+") ? bind : bind + ":0"),

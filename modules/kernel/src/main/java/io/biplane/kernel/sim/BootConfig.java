@@ -36,6 +36,9 @@ final class BootConfig {
     private static final List<String> WITH_THREADS = List.of("Dispatcher", "PinnedDispatcher");
     private static final String SCHEDULER = "akka.scheduler.implementation";
 
+    private static final Config KERNEL =
+            ConfigFactory.parseResources(BootConfig.class.getClassLoader(), "biplane-kernel.conf");
+
     /** Immutable, and the same for every simulation; parsing it takes a millisecond. */
     static final Config CONFIG = load();
 
@@ -46,26 +49,24 @@ final class BootConfig {
     }
 
     private static Config over(Config defaults) {
-        return withoutCluster(withoutOrderOfClassPath(ConfigFactory.parseResources(
-                        BootConfig.class.getClassLoader(), "biplane-kernel.conf")
-                .withFallback(defaults)
-                .resolve()));
+        return withoutCluster(
+                withoutOrderOfClassPath(KERNEL.withFallback(defaults).resolve()));
     }
 
     /**
      * What a system boots with. An overlay that has all of Akka's defaults, as
      * {@code ConfigFactory.load()} has, or dispatchers of its own, gets no threads by that.
+     *
+     * @throws IllegalArgumentException when it is not resolved
      */
     static Config of(Config overlay) {
         if (!overlay.isResolved()) {
             throw new IllegalArgumentException("the configuration has substitutions: resolve() it");
         }
-        if (!overlay.hasPath(SCHEDULER)) {
-            return withoutThreads(overlay.root()).toConfig().withFallback(CONFIG);
-        }
-        return overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER))
-                ? overlay.withFallback(CONFIG)
-                : over(withoutThreads(overlay.root()).toConfig()).withFallback(CONFIG);
+        Config simulated = withoutThreads(overlay.root()).toConfig();
+        boolean hasAkkasDefaults = overlay.hasPath(SCHEDULER)
+                && !overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER));
+        return (hasAkkasDefaults ? over(simulated) : simulated).withFallback(CONFIG);
     }
 
     private static ConfigObject withoutThreads(ConfigObject section) {
@@ -74,11 +75,11 @@ final class BootConfig {
             return section.withValue("type", CONFIG.getValue("akka.actor.default-dispatcher.type"));
         }
         ConfigObject simulated = section;
-        for (Map.Entry<String, ConfigValue> entry : section.entrySet()) {
-            if (entry.getValue() instanceof ConfigObject inner) {
+        // By keys: a set of entries hashes all that lies below them.
+        for (String key : section.keySet()) {
+            if (section.get(key) instanceof ConfigObject inner) {
                 ConfigObject without = withoutThreads(inner);
-                simulated =
-                        without == inner ? simulated : simulated.withValue(entry.getKey(), without);
+                simulated = without == inner ? simulated : simulated.withValue(key, without);
             }
         }
         return simulated;
@@ -86,8 +87,7 @@ final class BootConfig {
 
     /** An object that has hidden a plain value ignores all further fallbacks. */
     static Config closed(Config overlay) {
-        return overlay.withFallback(CONFIG)
-                .root()
+        return withoutThreads(of(overlay).root())
                 .withFallback(ConfigValueFactory.fromAnyRef(false))
                 .toConfig();
     }

@@ -13,7 +13,9 @@ public enum LoadMetric {
     REFUSED(Metric.Unit.COUNT, "operations that certainly did not happen (the server said no)"),
     UNKNOWN(Metric.Unit.COUNT, "operations whose outcome the client cannot know"),
     OPERATIONS(Metric.Unit.COUNT, "operations that ended ok"),
-    THROUGHPUT(Metric.Unit.RATE, "operations per second that were due and ended ok, however late"),
+    THROUGHPUT(
+            Metric.Unit.RATE,
+            "operations per second that ended ok in the window, whenever they were due"),
     MEAN(Metric.Unit.DURATION, "mean latency"),
     P50(Metric.Unit.DURATION, "median latency"),
     P90(Metric.Unit.DURATION, "90th percentile of latency"),

@@ -11,7 +11,7 @@ public sealed interface AdminVerb extends Verb {
     record Finalize(String virtualCluster, ClusterVersion version, Optional<Refusal> refusal)
             implements AdminVerb {
         public static final VerbFacts FACTS =
-                new VerbFacts("finalize", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+                new VerbFacts("finalize", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {
@@ -33,8 +33,8 @@ public sealed interface AdminVerb extends Verb {
     record SetSetting(
             String virtualCluster, String setting, String value, Optional<Refusal> refusal)
             implements AdminVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("set_setting", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+        public static final VerbFacts FACTS = new VerbFacts(
+                "set_setting", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {
@@ -67,7 +67,7 @@ public sealed interface AdminVerb extends Verb {
         private static final int LABELLED_LENGTH_MAX = 60;
 
         public static final VerbFacts FACTS =
-                new VerbFacts("sql", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+                new VerbFacts("sql", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {
@@ -116,7 +116,7 @@ public sealed interface AdminVerb extends Verb {
     /** {@code transfer_lease}: asks the leaseholder to hand its lease over. */
     record TransferLease(RangeRef range, Target to) implements AdminVerb {
         public static final VerbFacts FACTS = new VerbFacts(
-                "transfer_lease", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+                "transfer_lease", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {
@@ -140,7 +140,7 @@ public sealed interface AdminVerb extends Verb {
      */
     record TransferLeadership(RangeRef range, Target to) implements AdminVerb {
         public static final VerbFacts FACTS = new VerbFacts(
-                "transfer_leadership", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+                "transfer_leadership", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {

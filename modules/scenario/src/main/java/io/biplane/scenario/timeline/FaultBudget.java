@@ -48,9 +48,9 @@ public record FaultBudget(
         return quiet.stream().filter(window -> window.has(atNanos)).findFirst();
     }
 
-    /** Whether a verb is one that a quiet window keeps out. */
-    public static boolean isAbout(Verb verb) {
-        return verb.facts().fault();
+    /** Whether it may make a step wait, or start a node that no step starts. */
+    public boolean movesSteps() {
+        return isRecoverable || unavailableMax.isPresent() || !quiet.isEmpty();
     }
 
     /** Whether no heal brings back what the verb takes: a disk, or a record on it. */

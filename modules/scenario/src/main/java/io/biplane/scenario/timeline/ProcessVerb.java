@@ -243,7 +243,7 @@ public sealed interface ProcessVerb extends Verb {
     record AbandonTransaction(List<Target> nodes, String virtualCluster, String statement)
             implements ProcessVerb {
         public static final VerbFacts FACTS = new VerbFacts(
-                "abandon_transaction", VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
+                "abandon_transaction", VerbFacts.Course.REQUEST, true, VerbFacts.Effect.NONE);
 
         public AbandonTransaction {
             nodes = List.copyOf(nodes);
@@ -269,7 +269,7 @@ public sealed interface ProcessVerb extends Verb {
     record HostileClient(List<Target> nodes, String virtualCluster, String against)
             implements ProcessVerb {
         public static final VerbFacts FACTS = new VerbFacts(
-                "hostile_client", VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
+                "hostile_client", VerbFacts.Course.REQUEST, true, VerbFacts.Effect.NONE);
 
         public HostileClient {
             nodes = List.copyOf(nodes);

@@ -11,7 +11,7 @@ public sealed interface Remedy extends Verb {
      */
     record Heal(Optional<String> stepId) implements Remedy {
         public static final VerbFacts FACTS =
-                new VerbFacts("heal", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+                new VerbFacts("heal", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
 
         @Override
         public VerbFacts facts() {

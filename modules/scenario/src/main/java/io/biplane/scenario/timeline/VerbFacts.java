@@ -24,8 +24,12 @@ public record VerbFacts(String word, Course course, boolean fault, Effect effect
 
     /** How what a verb does goes on after it has begun. */
     public enum Course {
-        /** It is over at once or as soon as it is answered, and leaves nothing to end. */
+        /** It is over at once, and leaves nothing to end. */
         MOMENT,
+        /** It is a statement, which is under way until it is answered. */
+        STATEMENT,
+        /** It is over when what it asks for has come about; if that never does, it was a moment. */
+        REQUEST,
         /** It takes its time, and ends by itself. */
         WORKS,
         /** It is over at once, and what it leaves can be ended. */

@@ -341,6 +341,11 @@ public final class Loads {
             append(load, process, operation, HistoryEvent.Type.OK, observed.value(), "");
         } else {
             SqlError refusal = result.error().orElseThrow();
+            Object answer = operation.refusals().get(refusal.code());
+            if (answer != null) {
+                append(load, process, operation, HistoryEvent.Type.OK, answer, "");
+                return;
+            }
             String error = refusal.code() + " " + refusal.message();
             append(load, process, operation, HistoryEvent.Type.FAIL, operation.invoked(), error);
         }

@@ -286,6 +286,19 @@ public final class Samples {
         return first;
     }
 
+    /** How many operations ended ok within a window, whenever they were due. */
+    public long acknowledged(String operation, Window window) {
+        int wanted = wanted(operation);
+        long ok = 0;
+        for (int i = 0; i < count; i++) {
+            boolean isWithin =
+                    window.fromNanos() <= doneAtNanos[i] && doneAtNanos[i] < window.untilNanos();
+            boolean isOk = kinds[i] % OUTCOMES.length == Outcome.OK.ordinal();
+            ok += isWithin && isOk && isMeant(wanted, i) ? 1 : 0;
+        }
+        return ok;
+    }
+
     /** What was over within a window of completion, for the running table. */
     public Completed completedBetween(String operation, long fromNanos, long untilNanos) {
         Latencies timed = new Latencies();

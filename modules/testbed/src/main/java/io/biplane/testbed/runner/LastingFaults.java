@@ -11,7 +11,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
-import io.biplane.testbed.runner.step.Outages;
+import io.biplane.testbed.runner.step.Disruptions;
 
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class LastingFaults {
     private final World world;
     private final SelfEnded selfEnded;
-    private final Outages outages;
+    private final Disruptions disruptions;
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
@@ -50,10 +50,10 @@ final class LastingFaults {
         }
     }
 
-    LastingFaults(World world, SelfEnded selfEnded, Outages outages) {
+    LastingFaults(World world, SelfEnded selfEnded, Disruptions disruptions) {
         this.world = world;
         this.selfEnded = selfEnded;
-        this.outages = outages;
+        this.disruptions = disruptions;
     }
 
     void addTo(VerbTable table) {
@@ -107,7 +107,7 @@ final class LastingFaults {
         List<Lasting> meant = lasting.values().stream()
                 .filter(fault -> isMeant.test(fault.firing().step()))
                 .toList();
-        if (!outages.end(isMeant) && meant.isEmpty()) {
+        if (!disruptions.end(isMeant) && meant.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,
                     "no fault of step " + idOrGroup + " was in force");

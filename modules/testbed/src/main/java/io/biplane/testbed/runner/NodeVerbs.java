@@ -18,12 +18,11 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
-import io.biplane.testbed.runner.step.Outages;
-import io.biplane.testbed.runner.step.Outages.Outage;
-import io.biplane.testbed.runner.step.Taken;
+import io.biplane.testbed.runner.step.DisruptedNode;
+import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.Disruptions.Disruption;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,7 +46,7 @@ final class NodeVerbs {
     private final Waiting waiting;
 
     private final BudgetGuard guard;
-    private final Outages outages;
+    private final Disruptions disruptions;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
@@ -55,12 +54,12 @@ final class NodeVerbs {
             World world,
             Waiting waiting,
             BudgetGuard guard,
-            Outages outages,
+            Disruptions disruptions,
             BooleanSupplier isOver) {
         this.world = world;
         this.waiting = waiting;
         this.guard = guard;
-        this.outages = outages;
+        this.disruptions = disruptions;
         this.isOver = isOver;
     }
 
@@ -83,12 +82,12 @@ final class NodeVerbs {
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
         nodes(firing).forEach(SimNode::kill);
-        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
+        haveEnded(firing);
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
         nodes(firing).forEach(SimNode::powerOff);
-        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
+        haveEnded(firing);
     }
 
     void wipe(ProcessVerb.Wipe verb, Firing firing) {
@@ -98,7 +97,13 @@ final class NodeVerbs {
                 node.wipe();
             }
         }
-        bringBack(taken(locations(firing)), firing, outages.begin(firing.step()));
+        haveEnded(firing);
+    }
+
+    private void haveEnded(Firing firing) {
+        Disruption disruption = disruptions.begin(firing.step());
+        locations(firing).forEach(disruption::add);
+        bringBack(firing, disruption);
     }
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
@@ -157,12 +162,11 @@ final class NodeVerbs {
     void drain(ProcessVerb.Drain drain, Firing firing) {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
-        List<Taken> taken = new ArrayList<>();
-        Outage outage = outages.begin(firing.step());
-        inTurn(locations(firing), 0, draining(options, firing, outage, taken), () -> {
-            outage.onEnd(() -> taken.stream()
-                    .filter(Taken::isKept)
-                    .map(Taken::machine)
+        Disruption disruption = disruptions.begin(firing.step());
+        inTurn(locations(firing), 0, draining(options, firing, disruption), () -> {
+            disruption.onEnd(() -> disruption.nodes().stream()
+                    .filter(DisruptedNode::isKept)
+                    .map(DisruptedNode::machine)
                     .filter(node -> node.isDraining() || isDown(node))
                     .forEach(SimNode::restart));
             firing.progress().complete();
@@ -170,26 +174,21 @@ final class NodeVerbs {
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
-        List<Taken> taken = new ArrayList<>();
-        Outage outage = outages.begin(firing.step());
+        Disruption disruption = disruptions.begin(firing.step());
         inTurn(
                 locations(firing),
                 0,
-                draining(DrainOptions.DEFAULT.withShutdown(), firing, outage, taken),
-                () -> bringBack(taken, firing, outage));
+                draining(DrainOptions.DEFAULT.withShutdown(), firing, disruption),
+                () -> bringBack(firing, disruption));
     }
 
-    /**
-     * A drain cannot be taken back half-way; none begins behind the end of its outage.
-     *
-     * @param taken gets each node as its drain begins
-     */
-    private Each draining(DrainOptions options, Firing firing, Outage outage, List<Taken> taken) {
+    /** A drain cannot be taken back half-way; none begins behind the end of its disruption. */
+    private Each draining(DrainOptions options, Firing firing, Disruption disruption) {
         return (node, next) -> {
-            if (outage.isEnded()) {
+            if (disruption.isEnded()) {
                 next.run();
             } else {
-                taken.add(new Taken(node.location()));
+                disruption.add(node.location());
                 drain(node, options, firing, next);
             }
         };
@@ -343,7 +342,7 @@ final class NodeVerbs {
     /** A node that another step takes amid its drain is drained again when it is back. */
     private void replaceBinary(
             Location node, ClusterVersion version, Firing firing, Runnable next) {
-        Taken taken = new Taken(node);
+        DisruptedNode taken = new DisruptedNode(node);
         drain(node.machine(), DrainOptions.DEFAULT.withShutdown(), firing, () -> {
             if (taken.isKept()) {
                 boot(node.machine(), Optional.of(version), firing, next);
@@ -368,7 +367,9 @@ final class NodeVerbs {
                     && (isTakenOver.getAsBoolean() || node.endedItself().isPresent())) {
                 firing.missed(
                         StepOutcome.Ending.OVERLAPPED,
-                        "another step ended " + node.name() + " amid its drain");
+                        node.endedItself().isPresent()
+                                ? node.name() + " ended itself amid its drain"
+                                : "another step ended " + node.name() + " amid its drain");
             } else if (!(outcome instanceof DrainOutcome.Drained)) {
                 firing.progress()
                         .check(
@@ -396,9 +397,9 @@ final class NodeVerbs {
 
     /** Goes on when the nodes, which have just been started, are up or will not be. */
     private void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
-        List<Taken> started = taken(nodes);
+        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
         awaitUp(nodes, () -> {
-            for (Taken one : started) {
+            for (DisruptedNode one : started) {
                 SimNode node = one.machine();
                 if (isDown(node) && node.refusal().isEmpty() && !one.isKept()) {
                     firing.missed(
@@ -413,18 +414,18 @@ final class NodeVerbs {
     }
 
     /**
-     * Boots nodes whose process is gone when the outage ends, all at once: nodes that lack each
+     * Boots nodes whose process is gone when the disruption ends, all at once: nodes that lack each
      * other's quorum would wait for ever if they came one by one. Without {@code for} the step is
      * complete now, and they stay down until somebody ends it.
      */
-    private void bringBack(List<Taken> nodes, Firing firing, Outage outage) {
+    private void bringBack(Firing firing, Disruption disruption) {
         OptionalLong forNanos = firing.step().forNanos();
-        outage.onEnd(() -> {
+        disruption.onEnd(() -> {
             // One that ended itself, or that another step has had since, is none of this step's.
-            List<Location> gone = nodes.stream()
+            List<Location> gone = disruption.nodes().stream()
                     .filter(node ->
                             node.machine().isRunning() || isDown(node.machine()) && node.isKept())
-                    .map(Taken::node)
+                    .map(DisruptedNode::node)
                     .toList();
             gone.stream()
                     .map(Location::machine)
@@ -435,14 +436,10 @@ final class NodeVerbs {
             }
         });
         if (forNanos.isPresent()) {
-            world.simulation().after(forNanos.getAsLong(), outage::end);
+            world.simulation().after(forNanos.getAsLong(), disruption::end);
         } else {
             firing.progress().complete();
         }
-    }
-
-    private static List<Taken> taken(List<Location> nodes) {
-        return nodes.stream().map(Taken::new).toList();
     }
 
     /** Whether a machine has a node whose process somebody has ended. */

@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the nodes a target means at the moment it is asked. */
@@ -72,10 +73,13 @@ final class TargetResolver {
         Set<String> named = new TreeSet<>();
         Map<Target, List<String>> found = new LinkedHashMap<>();
         for (Choice choice : Choice.values()) {
-            for (Target target : sides.stream().flatMap(List::stream).toList()) {
+            for (Target target : sides.stream().flatMap(List::stream).distinct().toList()) {
                 if (Choice.of(target) == choice) {
-                    List<String> nodes = resolve(target, named, draw);
-                    if (nodes.isEmpty() && choice != Choice.REST) {
+                    Set<String> beside = beside(target, sides, found);
+                    List<String> nodes = resolve(target, new Others(named, beside), draw);
+                    boolean mayBeNobody =
+                            choice == Choice.REST || choice == Choice.MINORITY && !beside.isEmpty();
+                    if (nodes.isEmpty() && !mayBeNobody) {
                         return Optional.empty();
                     }
                     found.put(target, nodes);
@@ -91,17 +95,36 @@ final class TargetResolver {
                 .toList());
     }
 
+    /**
+     * Nodes that the step's other targets have come down to so far.
+     *
+     * @param named on any side
+     * @param beside on the side of the target that is asked for
+     */
+    private record Others(Set<String> named, Set<String> beside) {}
+
+    private static Set<String> beside(
+            Target target, List<List<Target>> sides, Map<Target, List<String>> found) {
+        return sides.stream()
+                .filter(side -> side.contains(target))
+                .flatMap(List::stream)
+                .flatMap(other -> found.getOrDefault(other, List.of()).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** How much choice a target leaves; those that leave none come first. */
     private enum Choice {
         NONE,
         FOLLOWER,
         DRAWN,
+        MINORITY,
         REST;
 
         static Choice of(Target target) {
             if (target instanceof Target.Group group) {
                 return switch (group.kind()) {
-                    case ANY_NODE, ANY_MINORITY -> DRAWN;
+                    case ANY_NODE -> DRAWN;
+                    case ANY_MINORITY -> MINORITY;
                     case OTHERS -> REST;
                     case ALL_NODES, LIVENESS_QUORUM -> NONE;
                 };
@@ -217,13 +240,13 @@ final class TargetResolver {
                 .toList();
     }
 
-    private List<String> resolve(Target target, Set<String> named, Draw draw) {
+    private List<String> resolve(Target target, Others others, Draw draw) {
         if (target instanceof Target.Named one) {
             return List.of(one.node());
         }
         if (target instanceof Target.OfRange ofRange) {
             return range(ofRange.range())
-                    .flatMap(range -> holder(ofRange.role(), range, named))
+                    .flatMap(range -> holder(ofRange.role(), range, others.named()))
                     .map(List::of)
                     .orElse(List.of());
         }
@@ -239,7 +262,7 @@ final class TargetResolver {
                             .equals(place.place()))
                     .toList());
         }
-        return group((Target.Group) target, named, draw);
+        return group((Target.Group) target, others, draw);
     }
 
     private static Optional<String> holder(
@@ -268,7 +291,8 @@ final class TargetResolver {
         return node.flatMap(cluster::nodeOf).filter(SimNode::isRunning).map(SimNode::name);
     }
 
-    private List<String> group(Target.Group group, Set<String> named, Draw draw) {
+    private List<String> group(Target.Group group, Others others, Draw draw) {
+        Set<String> named = others.named();
         List<SimNode> meant = group.cluster().isEmpty()
                 ? clusters.nodes()
                 : clusters.named(group.cluster()).nodes();
@@ -284,18 +308,19 @@ final class TargetResolver {
                                 ? clusters.all()
                                 : List.of(clusters.named(group.cluster())))
                         .stream()
-                                .flatMap(cluster -> minority(cluster, named, draw).stream())
+                                .flatMap(cluster -> minority(cluster, others, draw).stream())
                                 .toList();
             case LIVENESS_QUORUM -> livenessQuorum(clusters.named(group.cluster()));
         };
     }
 
-    /** As many nodes as the cluster can lose beside those that it lacks. */
-    private static List<String> minority(SimCluster cluster, Set<String> named, Draw draw) {
-        Set<String> away = Availability.unavailable(cluster);
+    /** As many nodes as the cluster can lose beside those that it lacks, and loses with them. */
+    private static List<String> minority(SimCluster cluster, Others others, Draw draw) {
         List<SimNode> members = Availability.members(cluster);
+        Set<String> away = Availability.unavailable(cluster);
+        names(members).stream().filter(others.beside()::contains).forEach(away::add);
         int spared = (members.size() - 1) / 2 - away.size();
-        away.addAll(named);
+        away.addAll(others.named());
         return draw.of(members, Math.max(0, spared), away);
     }
 

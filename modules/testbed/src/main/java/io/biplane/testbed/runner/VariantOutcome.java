@@ -221,7 +221,7 @@ final class VariantOutcome {
     private static CheckResult notAsWritten(StepOutcome step) {
         String detail = step.ending().words() + ": " + step.detail();
         return new CheckResult(
-                "strict " + step.step(),
+                CheckResult.nameOfStrict(step.step()),
                 CheckResult.Kind.STEP,
                 Outcome.BROKEN,
                 detail,

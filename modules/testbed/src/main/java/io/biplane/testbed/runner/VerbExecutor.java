@@ -8,7 +8,7 @@ import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
-import io.biplane.testbed.runner.step.Outages;
+import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class VerbExecutor {
     private final LastingFaults lasting;
     private final VerbTable table;
     private final BudgetGuard guard;
-    private final Outages outages = new Outages();
+    private final Disruptions disruptions = new Disruptions();
     /** How often everything was healed; what waited for the cluster then does not begin. */
     private int healCount;
 
@@ -101,8 +101,8 @@ final class VerbExecutor {
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), targets::range);
         this.guard = new BudgetGuard(world.budget(), world.clusters(), targets::nameOf);
-        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, outages, () -> isOver);
-        this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), outages);
+        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
+        this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(
@@ -237,7 +237,7 @@ final class VerbExecutor {
      */
     void healAll() {
         lasting.endAll();
-        outages.end(step -> true);
+        disruptions.end(step -> true);
         startAll();
     }
 

@@ -84,7 +84,7 @@ final class BudgetBinder {
     /** The steps without the firings of repeated faults that are due in a quiet window. */
     static List<TimelineStep> kept(List<TimelineStep> timeline, FaultBudget budget) {
         return timeline.stream()
-                .filter(step -> !FaultBudget.isAbout(step.verb())
+                .filter(step -> !step.verb().facts().fault()
                         || step.id().equals(step.group())
                         || quietAt(step, budget).isEmpty())
                 .toList();
@@ -99,7 +99,7 @@ final class BudgetBinder {
     /** Reports steps that could never begin, and notes those that certainly have to wait. */
     void check(List<TimelineStep> timeline, FaultBudget budget, List<ClusterSpec> clusters) {
         for (TimelineStep step : timeline) {
-            if (FaultBudget.isAbout(step.verb())) {
+            if (step.verb().facts().fault()) {
                 quietAt(step, budget).forEach(window -> checkQuiet(step, window));
                 clusters.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
             }
@@ -170,7 +170,7 @@ final class BudgetBinder {
         return isMajorityLeft ? placed - largest : Math.min(placed, nodes.size());
     }
 
-    /** Followers and drawn nodes are others than those that the step names besides. */
+    /** Followers and drawn nodes are others than those named besides; a minority includes those. */
     private static int sizeAtLeast(List<Target> side, List<NodeSpec> nodes, String prefix) {
         int size = (int) nodes.stream()
                 .filter(node -> side.stream().anyMatch(target -> isMeant(node, prefix, target)))
@@ -182,24 +182,20 @@ final class BudgetBinder {
                 .anyMatch(target -> target instanceof Target.OfRange range
                         && range.role() != Target.RangeRole.FOLLOWER);
         size = Math.max(size, hasHolder ? 1 : 0);
-        size += side.stream()
-                .distinct()
-                .mapToInt(target -> chosen(target, nodes.size()))
-                .sum();
-        return Math.min(size, nodes.size());
+        size += (int) side.stream().distinct().filter(BudgetBinder::isAnother).count();
+        boolean hasMinority =
+                side.stream().anyMatch(target -> isOf(Target.GroupKind.ANY_MINORITY, target));
+        return Math.min(Math.max(size, hasMinority ? (nodes.size() - 1) / 2 : 0), nodes.size());
     }
 
-    private static int chosen(Target target, int nodeCount) {
-        if (target instanceof Target.Group group) {
-            return switch (group.kind()) {
-                case ANY_NODE -> 1;
-                case ANY_MINORITY -> (nodeCount - 1) / 2;
-                case ALL_NODES, OTHERS, LIVENESS_QUORUM -> 0;
-            };
-        }
-        return target instanceof Target.OfRange range && range.role() == Target.RangeRole.FOLLOWER
-                ? 1
-                : 0;
+    private static boolean isAnother(Target target) {
+        return isOf(Target.GroupKind.ANY_NODE, target)
+                || target instanceof Target.OfRange range
+                        && range.role() == Target.RangeRole.FOLLOWER;
+    }
+
+    private static boolean isOf(Target.GroupKind kind, Target target) {
+        return target instanceof Target.Group group && group.kind() == kind;
     }
 
     private static boolean isMeant(NodeSpec node, String prefix, Target target) {

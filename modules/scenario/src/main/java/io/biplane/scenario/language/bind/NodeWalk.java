@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Walks through the timed steps in order of time and follows each node that they name: a node that
@@ -82,8 +83,9 @@ final class NodeWalk {
     private boolean healsProcesses(TimelineStep step) {
         return step.verb() instanceof Remedy.Heal heal
                 && steps.stream()
-                        .filter(other -> other.verb().effect() == Effect.ENDS)
-                        .anyMatch(other -> heal.stepId().equals(Optional.of(other.id())));
+                        .filter(other -> other.verb().effect() != Effect.NONE)
+                        .flatMap(other -> Stream.of(other.id(), other.group()))
+                        .anyMatch(name -> heal.stepId().equals(Optional.of(name)));
     }
 
     private static List<Target> targets(TimelineStep step) {

@@ -103,6 +103,9 @@ public final class ScenarioBinder {
                 cluster -> cluster.storage().pins().forEach(pin -> all.checkPin(cluster, pin)));
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
+        if (isSound(fields, all) && !fields.isBroken(ScenarioKeys.BUDGET) && !budget.movesSteps()) {
+            new NodeWalk(written, context).check();
+        }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);
         List<String> omitted = fields.optional(ScenarioKeys.OMIT).orElse(List.of());
@@ -210,14 +213,15 @@ public final class ScenarioBinder {
         TimelineCheck check =
                 new TimelineCheck(timeline, horizonKnown ? horizonNanos : Long.MAX_VALUE, context);
         check.checkEach();
-        if (!fields.isBroken(ScenarioKeys.TIMELINE) && known.clusters().areSound()) {
+        if (isSound(fields, known)) {
             check.checkWhole(known.clusters());
-            // A budget makes steps wait, and starts nodes.
-            if (fields.optional(ScenarioKeys.BUDGET).isEmpty()) {
-                new NodeWalk(timeline, context).check();
-            }
         }
         return timeline;
+    }
+
+    /** Whether all steps and all nodes are known. */
+    private static boolean isSound(Fields fields, Known known) {
+        return !fields.isBroken(ScenarioKeys.TIMELINE) && known.clusters().areSound();
     }
 
     private Expectations expectations(

@@ -5,11 +5,6 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
-import io.biplane.scenario.timeline.ClientFault;
-import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.scenario.timeline.MarkVerb;
-import io.biplane.scenario.timeline.NetworkFault;
-import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -102,13 +97,9 @@ final class StepTimes {
     }
 
     private static boolean isOverAtOnce(TimelineStep step) {
-        return step.verb().facts().course() == Course.LEAVES && step.forNanos().isEmpty()
-                || step.verb() instanceof Remedy.Resume
-                || step.verb() instanceof MarkVerb
-                || step.verb() instanceof ProcessVerb.CrashSqlServer
-                || step.verb() instanceof ClientFault.ConnectionStorm
-                || step.verb() instanceof NetworkFault.DropConnections
-                || step.verb() instanceof MachineFault.DamageDisk;
+        Course course = step.verb().facts().course();
+        return course == Course.MOMENT
+                || course == Course.LEAVES && step.forNanos().isEmpty();
     }
 
     /** Earliest time of firing. */

@@ -29,6 +29,21 @@ public record CheckResult(
         String signature,
         SourcePosition position) {
 
+    private static final String STRICT = "strict ";
+
+    /** Name of the check that a step has happened as written. */
+    public static String nameOfStrict(String step) {
+        return STRICT + step;
+    }
+
+    /**
+     * Whether a check, or a class of failures, of this name is about a step as a whole. How that
+     * went is known at the run's end, and told with the step's beginning.
+     */
+    public static boolean isOfStrict(String name) {
+        return name.startsWith(STRICT);
+    }
+
     /** Sorts of checks. */
     public enum Kind {
         ALWAYS,

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -56,7 +55,7 @@ public final class BudgetGuard {
     public Optional<String> objection(TimelineStep step, List<List<String>> sides, long atNanos) {
         Verb verb = step.verb();
         return budget.quietAt(atNanos)
-                .filter(quiet -> FaultBudget.isAbout(verb)
+                .filter(quiet -> verb.facts().fault()
                         || FaultBudget.takesNodesInTurn(verb) && !isWrittenIn(quiet, step))
                 .map(quiet -> "it is quiet until " + DurationText.print(quiet.untilNanos()))
                 .or(() -> clusters.all().stream()
@@ -75,14 +74,13 @@ public final class BudgetGuard {
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> taken = taken(verb, sides, cluster).stream()
-                .filter(name -> Availability.members(cluster).stream()
-                        .anyMatch(node -> node.name().equals(name)))
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> unavailable = Availability.unavailable(cluster);
+        Set<String> taken = taken(verb, sides, cluster, unavailable);
+        taken.retainAll(
+                Availability.members(cluster).stream().map(SimNode::name).toList());
         if (taken.isEmpty()) {
             return Optional.empty();
         }
-        Set<String> unavailable = Availability.unavailable(cluster);
         return tooMany(taken, unavailable)
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
     }
@@ -92,7 +90,8 @@ public final class BudgetGuard {
      * those that it leaves without a majority; of nodes that take turns, the first, or one that is
      * away already.
      */
-    private static Set<String> taken(Verb verb, List<List<String>> sides, SimCluster cluster) {
+    private static Set<String> taken(
+            Verb verb, List<List<String>> sides, SimCluster cluster, Set<String> away) {
         Set<String> taken = new TreeSet<>();
         if (FaultBudget.takesItsNodes(verb)) {
             sides.forEach(taken::addAll);
@@ -103,10 +102,9 @@ public final class BudgetGuard {
                     .ifPresent(largest -> largest.forEach(taken::remove));
             Set<String> then =
                     Availability.unavailable(cluster, (from, to) -> areApart(from, to, sides));
-            then.removeAll(Availability.unavailable(cluster));
+            then.removeAll(away);
             taken.addAll(then);
         } else if (FaultBudget.takesNodesInTurn(verb)) {
-            Set<String> away = Availability.unavailable(cluster);
             sides.get(0).stream()
                     .min(Comparator.comparing(name -> !away.contains(name)))
                     .ifPresent(taken::add);

@@ -75,7 +75,10 @@ public final class LoadMeasures {
             case UNKNOWN -> some(ended, total.unknown());
             case OPERATIONS -> OptionalDouble.of(total.ok());
             case THROUGHPUT ->
-                seconds > 0 ? OptionalDouble.of(total.ok() / seconds) : OptionalDouble.empty();
+                seconds > 0
+                        ? OptionalDouble.of(
+                                samples.acknowledged(total.operation(), window) / seconds)
+                        : OptionalDouble.empty();
             case MEAN -> some(timed, total.response().meanNanos());
             case P50 -> some(timed, total.response().p50Nanos());
             case P90 -> some(timed, total.response().p90Nanos());

@@ -3,8 +3,8 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 
@@ -113,23 +113,18 @@ final class Windows {
         return fault.untilNanos().isEmpty()
                 && (fault.lasting()
                         || scenario.steps(fault.step()).stream()
-                                .map(TimelineStep::verb)
-                                .anyMatch(verb -> verb instanceof AdminVerb.Sql
-                                        || verb instanceof AdminVerb.SetSetting
-                                        || verb instanceof AdminVerb.Finalize));
+                                .anyMatch(
+                                        step -> step.verb().facts().course() == Course.STATEMENT));
     }
 
     /** A step that fires as another one ends, and is no fault, may be what has ended it. */
-    private boolean isFault(FaultWindow window) {
-        return scenario.steps(window.step()).stream()
-                .anyMatch(step -> step.verb().facts().fault());
-    }
-
     private long nextAfter(FaultWindow fault) {
         long end = endOf(fault);
         return faults.stream()
                 .filter(next -> next.fromNanos() > end
-                        || next.fromNanos() == end && end > fault.fromNanos() && isFault(next))
+                        || next.fromNanos() == end
+                                && end > fault.fromNanos()
+                                && next.action().isFault())
                 .mapToLong(FaultWindow::fromNanos)
                 .min()
                 .orElse(endNanos);

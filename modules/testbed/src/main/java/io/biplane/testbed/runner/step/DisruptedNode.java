@@ -6,9 +6,9 @@ import io.biplane.testbed.cluster.SimNode.Location;
 import java.util.function.BooleanSupplier;
 
 /** A node that a step answers for, until another one has had it. */
-public record Taken(Location node, BooleanSupplier isTakenOver) {
+public record DisruptedNode(Location node, BooleanSupplier isTakenOver) {
     /** From now on. */
-    public Taken(Location node) {
+    public DisruptedNode(Location node) {
         this(node, node.machine().isTakenOverFromNow());
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.step;
 
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,18 +11,29 @@ import java.util.function.Predicate;
  * Steps that have drained nodes or ended their processes, until that is taken back: by the step's
  * {@code for}, by a {@code heal} that names it, or by a quiet window.
  */
-public final class Outages {
+public final class Disruptions {
 
     /** In the order they began. */
-    private final List<Outage> open = new ArrayList<>();
+    private final List<Disruption> open = new ArrayList<>();
 
     /** What one step has done to processes. */
-    public final class Outage {
+    public final class Disruption {
         private final TimelineStep step;
         private final List<Runnable> remedies = new ArrayList<>();
+        private final List<DisruptedNode> nodes = new ArrayList<>();
 
-        private Outage(TimelineStep step) {
+        private Disruption(TimelineStep step) {
             this.step = step;
+        }
+
+        /** The step answers for a node from now on. */
+        public void add(Location node) {
+            nodes.add(new DisruptedNode(node));
+        }
+
+        /** In the order in which they were taken. */
+        public List<DisruptedNode> nodes() {
+            return List.copyOf(nodes);
         }
 
         /** Whether it was taken back: the step takes no further node then. */
@@ -47,17 +59,24 @@ public final class Outages {
     }
 
     /** A step begins to take its nodes. */
-    public Outage begin(TimelineStep step) {
-        Outage outage = new Outage(step);
-        open.add(outage);
-        return outage;
+    public Disruption begin(TimelineStep step) {
+        Disruption disruption = new Disruption(step);
+        open.add(disruption);
+        return disruption;
     }
 
-    /** Takes back what some steps have done; returns whether there was anything. */
+    /**
+     * Takes back what some steps have done; returns whether one of them still had a node that no
+     * other step has had since.
+     */
     public boolean end(Predicate<TimelineStep> isMeant) {
-        List<Outage> meant =
-                open.stream().filter(outage -> isMeant.test(outage.step)).toList();
-        meant.forEach(Outage::end);
-        return !meant.isEmpty();
+        List<Disruption> meant = open.stream()
+                .filter(disruption -> isMeant.test(disruption.step))
+                .toList();
+        boolean isInForce = meant.stream()
+                .flatMap(disruption -> disruption.nodes.stream())
+                .anyMatch(DisruptedNode::isKept);
+        meant.forEach(Disruption::end);
+        return isInForce;
     }
 }

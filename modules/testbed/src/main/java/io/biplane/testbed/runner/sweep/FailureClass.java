@@ -137,6 +137,11 @@ public record FailureClass(Kind kind, String name, String witness)
         };
     }
 
+    /** Whether a check is broken in this way. */
+    public boolean includes(CheckResult check) {
+        return check.outcome() == Outcome.BROKEN && equals(of(check));
+    }
+
     /** What begins with a count says how often something was seen, and not what. */
     private static String witness(String signature) {
         return signature.isEmpty() || Character.isDigit(signature.charAt(0))
