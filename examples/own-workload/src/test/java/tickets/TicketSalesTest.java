@@ -17,7 +17,7 @@ class TicketSalesTest {
     }
 
     @BiplaneTest(seeds = 1)
-    @ExpectedToFail("between looking and buying, others buy")
+    @ExpectedToFail(value = "between looking and buying, others buy", saying = "SoldOnce")
     @Clients(value = HastySales.class, checkers = SoldOnce.class, rate = "")
     void one_by_one(SimClock clock, Chaos chaos, SimRandom random) {
         sell(clock, chaos, random);

@@ -92,6 +92,61 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_storm_that_moves_nothing_has_tried_nothing() throws IOException {
+        String storm = file(
+                "storm.yaml",
+                TINY.replace(
+                        "at: 300ms, id: still, pause: n1, for: 50ms",
+                        "every: 200ms, between: [100ms, 400ms], transfer_lease: { range: main.kv, to: n1 }"));
+
+        assertThat(told(3, storm, "--seeds=1", "--gate", "--repeat=0"))
+                .contains("transfer_lease took effect 0 times");
+    }
+
+    @Test
+    void a_load_of_which_one_range_stays_dark_is_not_served() throws IOException {
+        String half = file("half.yaml", """
+                scenario: half
+                horizon: 18s
+                clusters:
+                  e:
+                    nodes: 5
+                    storage: heap
+                    virtual_clusters: { main: { ranges: 2 } }
+                    replicas: { main.kv/1: [n1, n2, n3], main.kv/2: [n3, n4, n5] }
+                load: { kv: { workload: kv, clients: 6, rate: 6/s, keys: 10, timeout: 1s } }
+                timeline: [{ at: 100ms, kill: [n1, n2] }]
+                expect: { always: [linearizable(kv)] }
+                """);
+
+        assertThat(told(3, half, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("served again after the last fault in 0 of 1 runs");
+    }
+
+    @Test
+    void a_seed_is_forgotten_only_when_it_holds_with_the_same_flags() throws IOException {
+        String tiny = file("tiny.yaml", TINY);
+        Path corpus = Path.of(file("store/swarm-corpus.tsv", "1\tx --set horizon=2s\t" + tiny));
+        String again = folder + "/./tiny.yaml";
+
+        told(0, tiny, "--seeds=1", "--repeat=0");
+        assertThat(corpus).content().contains("--set horizon=2s");
+        assertThat(told(0, again, tiny, "--seeds=1", "--repeat=0", "--set", "horizon=2s"))
+                .contains("1 of 1");
+        assertThat(corpus).isEmptyFile();
+    }
+
+    @Test
+    void a_run_on_a_full_disk_does_not_blame_the_simulator() throws IOException {
+        Session full = session(new Session(), seed -> {
+            throw new UncheckedIOException(new IOException("No space left on device"));
+        });
+
+        assertThat(full.run("run", file("tiny.yaml", TINY))).isEqualTo(2);
+        assertThat(full.err()).contains("cannot write results to", "No space left");
+    }
+
+    @Test
     void a_seed_keeps_a_fault_beside_work_that_repeats() throws IOException {
         String busy = file(
                 "busy.yaml",

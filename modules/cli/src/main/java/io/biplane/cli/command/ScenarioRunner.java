@@ -74,7 +74,8 @@ final class ScenarioRunner {
             flags.messages().stepOf(header.first());
             return runIn(newFolder(file), header, file);
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write results", unwritable);
+            throw CommandFailure.of(
+                    "cannot write results to " + flags.store(environment), unwritable);
         } catch (InvalidScenario drawn) {
             throw new IllegalStateException("the file was checked with this very seed", drawn);
         }
@@ -116,6 +117,10 @@ final class ScenarioRunner {
                     header,
                     new NotingObserver(observer, environment.timings(), checkpoints));
         } catch (RunCrashed crash) {
+            if (RunCrashed.origin(crash) instanceof UncheckedIOException unwritable) {
+                throw unwritable
+                        .getCause(); // Simulated disks are no files: it is the run's folder.
+            }
             log(crash, folder);
             if (ReplayDiverged.in(crash).isPresent()) {
                 throw crash; // No fault of the simulator's; who gives the exit code says it.

@@ -76,7 +76,6 @@ final class DrawnNodes {
                         Pattern.compile(" [|>] ").splitAsStream(label.replaceFirst(", .*", "")))
                 .map(side ->
                         NODE.matcher(side).results().map(MatchResult::group).toList())
-                .filter(side -> !side.isEmpty())
                 .toList();
     }
 
@@ -96,7 +95,7 @@ final class DrawnNodes {
                 if (!DRAWN.matcher(own.get(i).toString()).matches()) {
                     continue;
                 }
-                if (own.size() > 1 && own.size() != nodes.size()) {
+                if (nodes.isEmpty() || own.size() > 1 && own.size() != nodes.size()) {
                     return step;
                 }
                 drawn.add(own.size() == 1 ? nodes : List.of(nodes.get(i)));

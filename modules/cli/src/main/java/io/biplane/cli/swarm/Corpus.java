@@ -29,10 +29,11 @@ record Corpus(Path path) {
      * A seed to begin with.
      *
      * @param buildId that it was broken with; another build may make another run of it
+     * @param flags by which the swarm had changed its file; empty for none
      * @param file path of the scenario
      * @param drawsOf seeds that drew its faults and conditions; empty: it drew them itself
      */
-    record Entry(long seed, String buildId, String file, List<Long> drawsOf) {
+    record Entry(long seed, String buildId, String flags, String file, List<Long> drawsOf) {
         Entry {
             drawsOf = List.copyOf(drawsOf);
         }
@@ -43,8 +44,8 @@ record Corpus(Path path) {
 
         String line() {
             String draws = drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","));
-            return seed + "\t" + buildId + "\t" + file + (draws.isEmpty() ? "" : "\t" + draws)
-                    + "\n";
+            return seed + "\t" + (buildId + " " + flags).strip() + "\t" + file
+                    + (draws.isEmpty() ? "" : "\t" + draws) + "\n";
         }
     }
 
@@ -59,7 +60,9 @@ record Corpus(Path path) {
             return List.of();
         }
         List<Entry> entries = new ArrayList<>();
-        for (String text : Files.readAllLines(path, StandardCharsets.UTF_8)) {
+        for (String text : new String(Files.readAllBytes(path), StandardCharsets.UTF_8)
+                .lines()
+                .toList()) {
             Matcher line = LINE.matcher(text);
             if (text.isBlank()) {
                 continue;
@@ -71,24 +74,30 @@ record Corpus(Path path) {
             List<Long> drawsOf = line.group(4) == null
                     ? List.of()
                     : Stream.of(line.group(4).split(",")).map(Long::valueOf).toList();
+            String[] build = (line.group(2) + " ").split(" ", 2);
             entries.add(new Entry(
-                    Long.parseLong(line.group(1)), line.group(2), line.group(3), drawsOf));
+                    Long.parseLong(line.group(1)),
+                    build[0],
+                    build[1].strip(),
+                    line.group(3),
+                    drawsOf));
         }
         return entries;
     }
 
     /**
-     * Replaces what it knew of the runs that came to a verdict. With other draws a seed is another
-     * run.
+     * Replaces what it knew of the runs that came to a verdict. With other draws or flags a seed is
+     * another run.
      */
-    void update(List<SwarmRun> runs, String buildId) throws IOException {
+    void update(List<SwarmRun> runs, String buildId, List<String> changes) throws IOException {
+        String flags = String.join(" ", changes).replaceAll("\\s+", " ").strip();
         List<Entry> entries = new ArrayList<>(read());
         for (SwarmRun run : runs) {
             if (run.verdict() != SwarmRun.Verdict.RAN_OUT) {
-                entries.removeIf(entry -> entry.isOf(run));
+                entries.removeIf(entry -> entry.isOf(run) && entry.flags().equals(flags));
             }
             if (run.verdict() == SwarmRun.Verdict.BROKEN) {
-                entries.add(new Entry(run.seed(), buildId, run.file(), run.drawsOf()));
+                entries.add(new Entry(run.seed(), buildId, flags, run.file(), run.drawsOf()));
             }
         }
         String text = entries.stream().map(Entry::line).collect(Collectors.joining());

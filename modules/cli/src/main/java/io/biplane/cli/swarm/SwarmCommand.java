@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
                 "Run scenarios with many seeds, each with faults of its own, and look for what"
                         + " breaks.")
 public final class SwarmCommand implements Callable<Integer> {
-    private static final String FLAG = "--swarm";
+    static final String FLAG = "--swarm";
 
     private final CliEnvironment environment;
 
@@ -73,7 +72,7 @@ public final class SwarmCommand implements Callable<Integer> {
         scenarioFlags.readWith(seeds.seeds().get(0));
         List<ScenarioFile> scenarios = new ArrayList<>();
         Problems problems = new Problems(environment, consoleFlags);
-        for (Path file : new LinkedHashSet<>(files)) {
+        for (Path file : files.stream().map(SwarmCommand::plain).distinct().toList()) {
             try {
                 ScenarioFile scenario = scenarioFlags.load(file, environment);
                 checkDraws(scenario.swarming(), seeds);
@@ -91,6 +90,11 @@ public final class SwarmCommand implements Callable<Integer> {
         return new SwarmRunner(environment, flags, consoleFlags, changes)
                 .run(scenarios, seeds)
                 .number();
+    }
+
+    /** Without "./", so that a file has one name in the corpus; ".." may lead through a link. */
+    private static Path plain(Path file) {
+        return file.toString().contains("..") ? file : file.normalize();
     }
 
     private static List<String> with(List<String> flags) {

@@ -59,6 +59,13 @@ final class SwarmRunner {
             typed = List.copyOf(typed);
             arguments = List.copyOf(arguments);
         }
+
+        /** Those that not every swarm has. */
+        List<String> ofFiles() {
+            return typed.stream()
+                    .filter(flag -> !flag.equals(SwarmCommand.FLAG))
+                    .toList();
+        }
     }
 
     /** A runner for one command line. */
@@ -112,7 +119,7 @@ final class SwarmRunner {
             List<String> missed = missed(swarm, floors, isLate);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
-            corpus.update(swarm.runs(), buildId());
+            corpus.update(swarm.runs(), buildId(), changes.ofFiles());
             SwarmTimings timings = new SwarmTimings(
                     environment.nanos().getAsLong() - startedAt,
                     cost.work(runs.size()),

@@ -75,6 +75,21 @@ class MisleadingAnswersTest {
     }
 
     @Test
+    void so_do_those_before_a_demand_that_repeats() throws Exception {
+        write("a.yaml", """
+                scenario: rows
+                clusters: { e: { nodes: 1, replication: 1, storage: heap } }
+                horizon: 1s
+                timeline:
+                  - { at: 100ms, sql: { virtual_cluster: main, statement: "CREATE TABLE t (a INT PRIMARY KEY)" } }
+                  - { at: 300ms, sql: { virtual_cluster: main, statement: "INSERT INTO t VALUES (2)" } }
+                  - { every: 200ms, between: [500ms, 800ms], id: get, sql: { virtual_cluster: main, statement: "SELECT a FROM t", rows: ["1"] } }
+                """);
+        assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();
+        assertThat(session.out()).contains("step get#1: rows were [[2]]");
+    }
+
+    @Test
     void sweeps_are_compared_by_what_the_bounds_of_each_step_measured() throws Exception {
         String pauses = """
                 scenario: pauses

@@ -24,8 +24,17 @@ public final class MachineClock {
     private long driftPpm;
     /** Drift without any fault. */
     private long ownDriftPpm;
-    /** By how much the faults in force have moved the clock. */
-    private long faultOffsetNanos;
+
+    private Wrong wrong = new Wrong(0, 0, 0);
+
+    /**
+     * What the faults in force do to the clock.
+     *
+     * @param offsetNanos by how much they have set it wrong
+     * @param ppm their part of its drift
+     * @param gainedNanos what that part has come to at {@link #anchorAtNanos}
+     */
+    private record Wrong(long offsetNanos, long ppm, long gainedNanos) {}
 
     /**
      * A clock that shows {@code epochNanos} at virtual instant 0 and runs true.
@@ -45,14 +54,17 @@ public final class MachineClock {
         if (driftPpm == 0) {
             return anchorWallNanos + elapsed;
         }
-        return anchorWallNanos
-                + elapsed
-                + elapsed / MILLION * driftPpm
-                + elapsed % MILLION * driftPpm / MILLION;
+        return anchorWallNanos + elapsed + gained(elapsed, driftPpm);
+    }
+
+    private static long gained(long elapsedNanos, long ppm) {
+        return elapsedNanos / MILLION * ppm + elapsedNanos % MILLION * ppm / MILLION;
     }
 
     /** Moves the clock by {@code nanos} at once, forwards or backwards. */
     public void jump(long nanos) {
+        long gainedNanos = gained(loop.nowNanos() - anchorAtNanos, wrong.ppm());
+        wrong = new Wrong(wrong.offsetNanos(), wrong.ppm(), wrong.gainedNanos() + gainedNanos);
         anchorWallNanos = wallNanos() + nanos;
         anchorAtNanos = loop.nowNanos();
     }
@@ -75,11 +87,11 @@ public final class MachineClock {
     }
 
     private void faultsChanged() {
-        long offsetBefore = faultOffsetNanos;
+        long offsetBefore = wrong.offsetNanos();
         long driftBefore = driftPpm;
         settle();
-        if (faultOffsetNanos != offsetBefore) {
-            note("clock.offset", faultOffsetNanos);
+        if (wrong.offsetNanos() != offsetBefore) {
+            note("clock.offset", wrong.offsetNanos());
         }
         if (driftPpm != driftBefore) {
             note("clock.drift", driftPpm);
@@ -102,10 +114,15 @@ public final class MachineClock {
         long limit = HostFault.DRIFT_PPM_LIMIT - 1;
         ppm = Math.max(-limit, Math.min(limit, ppm));
         // Only then: each jump rounds what the drift has gained so far to whole nanoseconds.
-        if (offsetNanos != faultOffsetNanos || ppm != driftPpm) {
-            jump(offsetNanos - faultOffsetNanos);
-            faultOffsetNanos = offsetNanos;
+        if (offsetNanos != wrong.offsetNanos() || ppm != driftPpm) {
+            jump(offsetNanos - wrong.offsetNanos());
+            wrong = new Wrong(offsetNanos, ppm - ownDriftPpm, wrong.gainedNanos());
             driftPpm = ppm;
+        }
+        // With the last such fault the clock is set right, as NTP would do.
+        if (wrong.gainedNanos() != 0 && !faults.any(HostFault.ClockDrift.class)) {
+            jump(-wrong.gainedNanos());
+            wrong = new Wrong(offsetNanos, 0, 0);
         }
     }
 

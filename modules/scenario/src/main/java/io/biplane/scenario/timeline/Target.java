@@ -33,6 +33,14 @@ public sealed interface Target {
         }
     }
 
+    /** No node, but the machine of a load's clients, at one end of links: {@code clients(kv)}. */
+    record Clients(String load, SourcePosition position) implements Target {
+        @Override
+        public String toString() {
+            return "clients(" + load + ")";
+        }
+    }
+
     /** All nodes of a region or zone: {@code region(us-east)}. */
     record OfPlace(PlaceKind kind, String place, SourcePosition position) implements Target {
         @Override

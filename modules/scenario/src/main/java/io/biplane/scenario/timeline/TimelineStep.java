@@ -28,6 +28,21 @@ public record TimelineStep(
         return forNanos.isPresent() || verb.facts().course().isBand();
     }
 
+    /**
+     * Whether it is there to try the cluster: a fault, or work that the catalogue of faults has: a
+     * change of binaries or members, or a firing of hand-overs or settings that come again and
+     * again.
+     */
+    public boolean disturbs() {
+        boolean isStorm =
+                !id.equals(group) && verb instanceof AdminVerb && !(verb instanceof AdminVerb.Sql);
+        return verb.facts().fault()
+                || isStorm
+                || verb.effect() == VerbFacts.Effect.REPLACES
+                || verb instanceof AdminVerb.Decommission
+                || verb instanceof ProcessVerb.MoveNode;
+    }
+
     /** Whether a node it acts on is drawn when it fires: {@code any_node}, {@code any_minority}. */
     public boolean drawsNode() {
         return verb.sides().stream()

@@ -186,11 +186,13 @@ final class FaultVerbs {
             SimCluster cluster = world.clusters().of(name);
             cluster.node(name).id().ifPresent(cluster.invariants()::distrustDisk);
         }
-        onMachines(new HostFault.LostSyncs(), firing);
+        lasting.awaitsPowerLoss(
+                firing, of(firing).begin(new HostFault.LostSyncs(), firing.nodes()));
     }
 
     void tearTails(MachineFault.TornTail verb, Firing firing) {
-        onMachines(new HostFault.TornTails(), firing);
+        lasting.awaitsPowerLoss(
+                firing, of(firing).begin(new HostFault.TornTails(), firing.nodes()));
     }
 
     void damageDisk(MachineFault.DamageDisk verb, Firing firing) {
@@ -235,6 +237,7 @@ final class FaultVerbs {
     }
 
     void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
+        world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();
     }

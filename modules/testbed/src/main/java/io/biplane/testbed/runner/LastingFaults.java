@@ -33,6 +33,9 @@ final class LastingFaults {
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
+    /** Ids of steps whose faults show only in a loss of power, and have met none. */
+    private final Set<String> dormant = new TreeSet<>();
+
     /** Over what nodes may end themselves while a fault lasts. */
     private enum Danger {
         NONE,
@@ -75,6 +78,18 @@ final class LastingFaults {
     /** A fault that makes the disks of its machines slow, or hang, is in force. */
     void disksSlow(Firing firing, Fault fault) {
         began(firing, fault, Danger.DISKS);
+    }
+
+    /** A fault that does nothing unless one of its machines loses its power is in force. */
+    void awaitsPowerLoss(Firing firing, Fault fault) {
+        dormant.add(firing.step().id());
+        began(firing, fault, Danger.NONE);
+    }
+
+    /** Some machines are about to be switched off. */
+    void powerIsLost(List<String> machines) {
+        dormant.removeIf(
+                id -> lasting.get(id).firing().nodes().stream().anyMatch(machines::contains));
     }
 
     private void began(Firing firing, Fault fault, Danger danger) {
@@ -184,6 +199,10 @@ final class LastingFaults {
 
     private void ended(String stepId) {
         Lasting ended = lasting.remove(stepId);
+        if (dormant.remove(stepId)) {
+            ended.firing()
+                    .missed(StepOutcome.Ending.NO_EFFECT, "no power was lost while it lasted");
+        }
         // Whoever ended itself meanwhile did so over this fault, or over another that lasts.
         List<SimNode> back = ended.danger() == Danger.NONE
                 ? List.of()

@@ -123,6 +123,7 @@ final class NodeVerbs {
                         next.run(); // what it does nothing to was told already
                         return;
                     }
+                    world.traceFault(node.name(), "clients.abandon");
                     node.abandonTransaction(name, verb.statement(), result -> {
                         result.error()
                                 .ifPresent(error -> firing.missed(
@@ -138,6 +139,7 @@ final class NodeVerbs {
     void hostileClient(ProcessVerb.HostileClient verb, Firing firing) {
         SimClusters clusters = world.clusters();
         Intruder intruder = new Intruder(clusters.of(verb.virtualCluster()));
+        firing.nodes().forEach(node -> world.traceFault(node, "clients.hostile"));
         firing.progress().awaits("nobody answered the hostile client");
         inTurn(
                 locations(firing),

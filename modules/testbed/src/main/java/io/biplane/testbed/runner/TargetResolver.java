@@ -12,6 +12,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
@@ -253,6 +254,9 @@ final class TargetResolver {
         if (target instanceof Target.Gateway gateway) {
             String node = gatewayOf.apply(gateway.load() + "-" + gateway.clientNumber());
             return node.isEmpty() ? List.of() : List.of(node);
+        }
+        if (target instanceof Target.Clients clients) {
+            return List.of(Loads.hostOf(clients.load()));
         }
         if (target instanceof Target.OfPlace place) {
             return names(clusters.nodes().stream()

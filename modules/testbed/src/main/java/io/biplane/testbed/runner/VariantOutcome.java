@@ -27,6 +27,7 @@ import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
@@ -47,6 +48,9 @@ import java.util.function.UnaryOperator;
 
 /** Turns what a run left behind into its result. */
 final class VariantOutcome {
+    /** Our choice: a node's start, a lease that runs out, an election, and time to spare. */
+    private static final long RECOVERY_NANOS = 15_000_000_000L;
+
     private final Scenario scenario;
     private final RunRecorder recorder;
     private final Loads loads;
@@ -258,14 +262,18 @@ final class VariantOutcome {
                 afterFaults(endNanos));
     }
 
-    private List<OperationTotal> afterFaults(long endNanos) {
+    private List<AfterFaults> afterFaults(long endNanos) {
         long healed = faults.stream()
                 .filter(fault -> fault.action().isFault())
                 .mapToLong(fault -> fault.endNanos(endNanos))
                 .max()
                 .orElse(0);
         Samples.Window calm = new Samples.Window(healed, endNanos);
-        return loads.samples().stream().map(samples -> samples.total("", calm)).toList();
+        Samples.Window late = new Samples.Window(healed + RECOVERY_NANOS, endNanos);
+        return loads.samples().stream()
+                .map(samples -> new AfterFaults(
+                        samples.total("", calm), samples.total("", late).unknown()))
+                .toList();
     }
 
     private List<Silences.Silence> outages(long endNanos) {

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -100,7 +101,7 @@ final class VerbExecutor {
         this.waiting = waiting;
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), targets::range);
-        this.guard = new BudgetGuard(world.budget(), world.clusters(), targets::nameOf);
+        this.guard = new BudgetGuard(world.scenario(), world.clusters(), targets::nameOf);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
@@ -196,7 +197,16 @@ final class VerbExecutor {
     }
 
     private Optional<String> objection(Firing firing) {
-        return guard.objection(firing.step(), firing.sides(), firing.progress().atNanos());
+        return guard.objection(
+                firing.step(), withoutClients(firing), firing.progress().atNanos());
+    }
+
+    private List<List<String>> withoutClients(Firing firing) {
+        List<String> clients = world.loads().hosts();
+        return firing.sides().stream()
+                .map(side ->
+                        side.stream().filter(host -> !clients.contains(host)).toList())
+                .toList();
     }
 
     /** The same with those who have the roles now; a drawn node is another when it has died. */
@@ -259,7 +269,7 @@ final class VerbExecutor {
             firing.progress().complete();
             return;
         }
-        effects.reasons(verb, firing.sides())
+        effects.reasons(verb, withoutClients(firing))
                 .forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
         lasting.overlapped(firing)
                 .forEach(other -> firing.missed(
@@ -270,6 +280,9 @@ final class VerbExecutor {
             world.simulation().calm(false);
         }
         guard.begins(verb, firing.sides());
+        if (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode) {
+            lasting.powerIsLost(firing.nodes());
+        }
         table.begin(firing);
     }
 }

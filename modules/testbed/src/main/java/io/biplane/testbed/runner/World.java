@@ -13,7 +13,6 @@ import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.testbed.client.LoadBalancer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
@@ -178,9 +177,13 @@ final class World {
                 .forEach(node -> cluster.addNode(Translation.node(spec, node)));
     }
 
-    /** What faults may do to its clusters. */
-    FaultBudget budget() {
-        return scenario.budget();
+    /** Tells the trace of a fault that no part of a machine has. */
+    void traceFault(String host, String kind) {
+        simulation.trace().fault(simulation.nowNanos(), host, kind, "");
+    }
+
+    Scenario scenario() {
+        return scenario;
     }
 
     Simulation simulation() {

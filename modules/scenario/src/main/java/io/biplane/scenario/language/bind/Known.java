@@ -171,8 +171,24 @@ record Known(
             checkClient(gateway);
         } else if (written instanceof Target.OfPlace place) {
             checkPlace(place);
+        } else if (written instanceof Target.Clients) {
+            context.report(
+                    written.position(),
+                    Problem.Kind.MEANING,
+                    "'" + written + "' is no node",
+                    "it stands at one end of links: in partition, one_way, slow_network, hold_packets"
+                            + " or drop_connections; see also pause_clients");
         }
         return written;
+    }
+
+    /** The same at one end of links, where clients may stand too. */
+    Target endOfLinks(Target written) {
+        if (written instanceof Target.Clients clients) {
+            checkLoad(clients.load(), clients.position());
+            return written;
+        }
+        return target(written);
     }
 
     private Target group(Target.Group written) {

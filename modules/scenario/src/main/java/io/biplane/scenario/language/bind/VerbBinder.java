@@ -161,7 +161,7 @@ final class VerbBinder {
         add(
                 VerbKeys.ONE_WAY,
                 fields -> new NetworkFault.OneWay(
-                        targets(fields, VerbKeys.FROM), targets(fields, VerbKeys.TO)));
+                        ends(fields, VerbKeys.FROM), ends(fields, VerbKeys.TO)));
         add(VerbKeys.ISOLATE, fields -> new NetworkFault.Isolate(nodes(fields)));
         add(
                 VerbKeys.PARTITION_RING,
@@ -169,8 +169,8 @@ final class VerbBinder {
         add(
                 VerbKeys.SLOW_NETWORK,
                 fields -> new NetworkFault.SlowNetwork(
-                        targets(fields, VerbKeys.FROM),
-                        targets(fields, VerbKeys.OTHER_SIDE),
+                        ends(fields, VerbKeys.FROM),
+                        ends(fields, VerbKeys.OTHER_SIDE),
                         fields.value(VerbKeys.EXTRA),
                         fields.value(VerbKeys.LOSS),
                         burst(fields),
@@ -178,11 +178,11 @@ final class VerbBinder {
         add(
                 VerbKeys.HOLD_PACKETS,
                 fields -> new NetworkFault.HoldPackets(
-                        targets(fields, VerbKeys.FROM), targets(fields, VerbKeys.OTHER_SIDE)));
+                        ends(fields, VerbKeys.FROM), ends(fields, VerbKeys.OTHER_SIDE)));
         add(
                 VerbKeys.DROP_CONNECTIONS,
                 fields -> new NetworkFault.DropConnections(
-                        targets(fields, VerbKeys.FROM), targets(fields, VerbKeys.OTHER_SIDE)));
+                        ends(fields, VerbKeys.FROM), ends(fields, VerbKeys.OTHER_SIDE)));
         add(VerbKeys.HEAL, fields -> {
             Optional<String> step =
                     fields.optional(VerbKeys.STEP).filter(name -> !name.equals("all"));
@@ -194,7 +194,7 @@ final class VerbBinder {
     private Verb partition(Fields fields) {
         int failuresBefore = known.context().failures();
         List<List<Target>> sides = fields.value(VerbKeys.BETWEEN).stream()
-                .map(side -> side.stream().map(known::target).toList())
+                .map(side -> side.stream().map(known::endOfLinks).toList())
                 .toList();
         Optional<String> beside =
                 fields.value(VerbKeys.CLIENTS).map(known::target).map(Target::toString);
@@ -298,6 +298,10 @@ final class VerbBinder {
 
     private List<Target> targets(Fields fields, SchemaKey<List<Target>> key) {
         return fields.value(key).stream().map(known::target).toList();
+    }
+
+    private List<Target> ends(Fields fields, SchemaKey<List<Target>> key) {
+        return fields.value(key).stream().map(known::endOfLinks).toList();
     }
 
     private ActorName actor(Fields fields) {

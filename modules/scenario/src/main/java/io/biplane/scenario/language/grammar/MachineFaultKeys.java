@@ -21,7 +21,7 @@ public final class MachineFaultKeys {
     private static final SchemaKey<List<Target>> NODE = VerbShape.NODE;
 
     public static final SchemaKey<Latency> SYNC =
-            required("sync", Quantities.DELAY, "Time each sync takes.");
+            required("sync", new Drawable<>(Quantities.DELAY), "Time each sync takes.");
     public static final VerbShape SLOW_DISK =
             VerbShape.of(MachineFault.SlowDisk.FACTS, "Makes syncs slow.", NODE, SYNC);
     public static final VerbShape DISK_STALL = VerbShape.withShorthand(
@@ -52,15 +52,15 @@ public final class MachineFaultKeys {
             NODE);
     public static final SchemaKey<MachineFault.DamageDisk.Store> STORE = required(
             "store",
-            ScalarType.oneOf(
+            new Drawable<>(ScalarType.oneOf(
                     "store",
                     "store of a disk",
-                    Names.wordsOf(MachineFault.DamageDisk.Store.values())),
+                    Names.wordsOf(MachineFault.DamageDisk.Store.values()))),
             "What is damaged: the Raft log, its snapshots, rows, or the node's own records.");
     public static final SchemaKey<MachineFault.DamageDisk.Damage> DAMAGE = defaulted(
             "by",
-            ScalarType.oneOf(
-                    "damage", "damage", Names.wordsOf(MachineFault.DamageDisk.Damage.values())),
+            new Drawable<>(ScalarType.oneOf(
+                    "damage", "damage", Names.wordsOf(MachineFault.DamageDisk.Damage.values()))),
             "bit_rot",
             "A bit flips, another record was written to the place, or the place reads as before it "
                     + "was written.");
@@ -76,7 +76,9 @@ public final class MachineFaultKeys {
     public static final VerbShape SLOW_CPU =
             VerbShape.of(MachineFault.SlowCpu.FACTS, "Makes processors slow.", NODE, FACTOR);
     public static final SchemaKey<Latency.Uniform> STOP_OF_THE_WORLD = required(
-            "pause", Quantities.LATENCY, "How long the process stands still for a collection.");
+            "pause",
+            new Drawable<>(Quantities.LATENCY),
+            "How long the process stands still for a collection.");
     public static final SchemaKey<Latency.Uniform> INTERVAL = defaulted(
             "interval", Quantities.LATENCY, "1s..5s", "How long it runs between two of them.");
     public static final SchemaKey<Double> SLOWER = defaulted(
@@ -104,7 +106,10 @@ public final class MachineFaultKeys {
             new Drawable<>(Quantities.PPM),
             "Rate by which the clock runs fast or slow, on top of its own drift.");
     public static final VerbShape CLOCK_SKEW = VerbShape.of(
-            MachineFault.ClockSkew.FACTS, "Makes a clock run fast or slow.", NODE, DRIFT);
+            MachineFault.ClockSkew.FACTS,
+            "Makes a clock run fast or slow; healed by setting it right.",
+            NODE,
+            DRIFT);
 
     public static final SchemaKey<Integer> CORES = defaulted(
             "cores",

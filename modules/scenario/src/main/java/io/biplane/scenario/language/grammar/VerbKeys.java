@@ -177,18 +177,23 @@ public final class VerbKeys {
             FROM,
             OTHER_SIDE);
 
-    public static final SchemaKey<Latency> EXTRA =
-            defaulted("extra", Quantities.DELAY, "0ms", "Latency added to each packet.");
-    public static final SchemaKey<Double> LOSS =
-            defaulted("loss", Quantities.SHARE, "0%", "Share of packets lost and sent again.");
+    public static final SchemaKey<Latency> EXTRA = defaulted(
+            "extra", new Drawable<>(Quantities.DELAY), "0ms", "Latency added to each packet.");
+    public static final SchemaKey<Double> LOSS = defaulted(
+            "loss",
+            new Drawable<>(Quantities.SHARE),
+            "0%",
+            "Share of packets lost and sent again.");
     public static final SchemaKey<Long> BURST = defaulted(
             "burst",
-            Quantities.DURATION,
+            new Drawable<>(Quantities.DURATION),
             "0s",
             "Mean length of the times in which all packets are lost, so that their share comes to "
                     + "loss; 0s: each is lost for itself.");
-    public static final SchemaKey<Long> LINK_BANDWIDTH =
-            optional("bandwidth", Sizes.BANDWIDTH, "What passes each way between two machines.");
+    public static final SchemaKey<Long> LINK_BANDWIDTH = optional(
+            "bandwidth",
+            new Drawable<>(Sizes.BANDWIDTH),
+            "What passes each way between two machines.");
     public static final VerbShape SLOW_NETWORK = VerbShape.of(
             NetworkFault.SlowNetwork.FACTS,
             "Makes links slow, lossy or narrow, both ways.",

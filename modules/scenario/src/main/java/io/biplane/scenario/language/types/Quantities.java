@@ -6,6 +6,7 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.model.Arrivals;
 
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,19 +56,21 @@ public final class Quantities {
 
     /** A share, as a fraction of 1. */
     public static final ScalarType<Double> SHARE = ScalarType.text(
-            "share",
-            "a percentage such as 1% or 0.5%",
-            "1%",
-            "(100|[0-9]{1,2}(\\.[0-9]+)?)%",
-            (text, position) -> share(text));
+                    "share",
+                    "a percentage such as 1% or 0.5%",
+                    "1%",
+                    "(100|[0-9]{1,2}(\\.[0-9]+)?)%",
+                    (text, position) -> share(text))
+            .drawnBy(Quantities::drawShare);
 
     /** Parts in a million, signed. */
     public static final ScalarType<Double> PPM = ScalarType.text(
-            "ppm",
-            "parts in a million, such as 200ppm or -50ppm",
-            "200ppm",
-            "[+-]?[0-9]+(\\.[0-9]+)?ppm",
-            (text, position) -> suffixed(text, "ppm", "a drift", "200ppm"));
+                    "ppm",
+                    "parts in a million, such as 200ppm or -50ppm",
+                    "200ppm",
+                    "[+-]?[0-9]+(\\.[0-9]+)?ppm",
+                    (text, position) -> suffixed(text, "ppm", "a drift", "200ppm"))
+            .drawnBy((from, to, random) -> drawWhole(from, to, random) + "ppm");
 
     /** How long a fault makes something take: a latency, or another distribution than the even. */
     public static final ScalarType<Latency> DELAY = ScalarType.text(
@@ -307,10 +310,17 @@ public final class Quantities {
         return (int) bytes;
     }
 
-    private static void checkOrder(double from, double to) throws BadValue {
+    static void checkOrder(double from, double to) throws BadValue {
         if (to < from) {
             throw BadValue.meaning("the range ends before it begins");
         }
+    }
+
+    /** In hundredths of a percent. */
+    private static String drawShare(Double from, Double to, SimRandom random) throws BadValue {
+        checkOrder(from, to);
+        long drawn = random.between(Math.round(from * 10_000), Math.round(to * 10_000));
+        return BigDecimal.valueOf(drawn, 2).stripTrailingZeros().toPlainString() + "%";
     }
 
     private static String drawWhole(Double from, Double to, SimRandom random) throws BadValue {

@@ -3,12 +3,15 @@ package io.biplane.scenario.language.types;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What disks and memories hold and move. */
 public final class Sizes {
     private static final String NUMBER_AND_UNIT = "([1-9][0-9]{0,5})(B|KiB|MiB|GiB)";
+    private static final long COUNT_MAX = 999_999;
+    private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB");
     private static final Pattern SIZE_PATTERN = Pattern.compile(NUMBER_AND_UNIT);
 
     /** Bytes of a memory, at least 1. */
@@ -21,16 +24,30 @@ public final class Sizes {
 
     /** Bytes a second, at least 1. */
     public static final ScalarType<Long> BANDWIDTH = ScalarType.text(
-            "bandwidth",
-            "bytes a second above 0, such as 125MiB/s",
-            "125MiB/s",
-            NUMBER_AND_UNIT + "/s",
-            (text, mark) -> bytes(
-                    text.endsWith("/s") ? text.substring(0, text.length() - 2) : "",
-                    "'" + text + "' is no bandwidth above 0",
-                    "125MiB/s"));
+                    "bandwidth",
+                    "bytes a second above 0, such as 125MiB/s",
+                    "125MiB/s",
+                    NUMBER_AND_UNIT + "/s",
+                    (text, mark) -> bytes(
+                            text.endsWith("/s") ? text.substring(0, text.length() - 2) : "",
+                            "'" + text + "' is no bandwidth above 0",
+                            "125MiB/s"))
+            .drawnBy((from, to, random) -> {
+                Quantities.checkOrder(from, to);
+                return size(random.between(from, to)) + "/s";
+            });
 
     private Sizes() {}
+
+    /** In the smallest unit in which it has no more than six digits. */
+    private static String size(long bytes) {
+        long count = bytes;
+        int unit = 0;
+        for (; count > COUNT_MAX; unit++) {
+            count >>= 10;
+        }
+        return count + UNITS.get(unit);
+    }
 
     private static long bytes(String text, String refusal, String example) throws BadValue {
         Matcher matcher = SIZE_PATTERN.matcher(text);

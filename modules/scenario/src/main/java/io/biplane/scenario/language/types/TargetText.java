@@ -28,6 +28,7 @@ public final class TargetText {
 
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
+            + "|clients\\(" + Names.NAME + "\\)"
             + "|gateway\\(" + Names.NAME + "-[1-9][0-9]*\\)"
             + "|(" + String.join("|", PLACES.keySet()) + ")\\(" + Names.NAME + "\\)"
             + "|" + Names.IN_CLUSTER + "(" + String.join("|", GROUPS.keySet()) + ")";
@@ -146,6 +147,9 @@ public final class TargetText {
         if (PLACES.containsKey(word) && argument.matches(Names.NAME)) {
             return new Target.OfPlace(PLACES.get(word), argument, position);
         }
+        if (word.equals("clients") && argument.matches(Names.NAME)) {
+            return new Target.Clients(argument, position);
+        }
         Matcher client = CLIENT.matcher(argument);
         if (word.equals("gateway") && client.matches()) {
             int number = Integer.parseInt(client.group(client.groupCount()));
@@ -163,7 +167,7 @@ public final class TargetText {
                 "'" + text + "' is neither a node nor a role" + hint,
                 "nodes are n1, n2, …; roles: leaseholder(main.kv), leader(main.kv), "
                         + "follower(main.kv),"
-                        + " gateway(kv-1), region(…), zone(…), "
+                        + " gateway(kv-1), region(…), zone(…), clients(kv), "
                         + String.join(", ", GROUPS.keySet()));
     }
 
@@ -171,6 +175,7 @@ public final class TargetText {
     static List<String> words() {
         List<String> words = new ArrayList<>(RANGE_ROLES.keySet());
         words.add("gateway");
+        words.add("clients");
         words.addAll(PLACES.keySet());
         words.addAll(GROUPS.keySet());
         return words;

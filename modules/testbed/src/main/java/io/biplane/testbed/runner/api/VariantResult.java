@@ -76,6 +76,15 @@ public record VariantResult(
     public record Trace(long endedAtNanos, String digest, long eventCount) {}
 
     /**
+     * What became of a load's operations when the last fault was over.
+     *
+     * @param total of all that were due then
+     * @param lateUnanswered those without an answer that were due when the cluster had had time to
+     *     recover
+     */
+    public record AfterFaults(OperationTotal total, long lateUnanswered) {}
+
+    /**
      * What the clients saw of a variant, in figures.
      *
      * @param ticks one a second and operation, in order of time
@@ -93,7 +102,7 @@ public record VariantResult(
             List<OperationTotal> virtualClusters,
             List<Phase> phases,
             List<Silences.Silence> outages,
-            List<OperationTotal> afterFaults) {
+            List<AfterFaults> afterFaults) {
         /** Of a run without clients. */
         public static final Traffic NONE =
                 new Traffic(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());

@@ -1,13 +1,18 @@
 package io.biplane.testbed.runner.budget;
 
+import io.biplane.kernel.fault.ActiveFault;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -26,7 +31,11 @@ import java.util.stream.IntStream;
  * which nodes take part.
  */
 public final class BudgetGuard {
+    /** Our choice: a clock that drifts beyond the limit within so long costs its node. */
+    private static final long DRIFT_SECONDS = 60;
+
     private final FaultBudget budget;
+    private final ClockLimits clocks;
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
     /**
@@ -40,8 +49,9 @@ public final class BudgetGuard {
      *
      * @param rangeNames what people call a range, by its id
      */
-    public BudgetGuard(FaultBudget budget, SimClusters clusters, UnaryOperator<String> rangeNames) {
-        this.budget = budget;
+    public BudgetGuard(Scenario scenario, SimClusters clusters, UnaryOperator<String> rangeNames) {
+        this.budget = scenario.budget();
+        this.clocks = scenario.environment().clocks().limits();
         this.clusters = clusters;
         this.rangeNames = rangeNames;
     }
@@ -75,6 +85,9 @@ public final class BudgetGuard {
             return Optional.empty();
         }
         Set<String> unavailable = Availability.unavailable(cluster);
+        Availability.members(cluster).stream()
+                .filter(this::hasWrongClock)
+                .forEach(node -> unavailable.add(node.name()));
         Set<String> taken = taken(verb, sides, cluster, unavailable);
         taken.retainAll(
                 Availability.members(cluster).stream().map(SimNode::name).toList());
@@ -90,10 +103,13 @@ public final class BudgetGuard {
      * those that it leaves without a majority; of nodes that take turns, the first, or one that is
      * away already.
      */
-    private static Set<String> taken(
+    private Set<String> taken(
             Verb verb, List<List<String>> sides, SimCluster cluster, Set<String> away) {
         Set<String> taken = new TreeSet<>();
-        if (FaultBudget.takesItsNodes(verb)) {
+        if (FaultBudget.takesItsNodes(verb)
+                || verb instanceof MachineFault.ClockJump jump && endsItself(jump.byNanos(), 0)
+                || verb instanceof MachineFault.ClockSkew skew
+                        && endsItself(0, (long) skew.driftPpm())) {
             sides.forEach(taken::addAll);
         } else if (FaultBudget.cutsItsSides(verb)) {
             sides.forEach(taken::addAll);
@@ -110,6 +126,22 @@ public final class BudgetGuard {
                     .ifPresent(taken::add);
         }
         return taken;
+    }
+
+    /** Its node is as good as gone, though it takes some pings to notice. */
+    private boolean hasWrongClock(SimNode node) {
+        long offsetNanos = 0;
+        long ppm = 0;
+        for (ActiveFault active : node.host().faults()) {
+            offsetNanos += active.fault() instanceof HostFault.ClockOffset off ? off.nanos() : 0;
+            ppm += active.fault() instanceof HostFault.ClockDrift drift ? drift.ppm() : 0;
+        }
+        return endsItself(offsetNanos, ppm);
+    }
+
+    private boolean endsItself(long offsetNanos, long ppm) {
+        long offNanos = Math.abs(offsetNanos) + Math.abs(ppm) * DRIFT_SECONDS * 1_000;
+        return clocks.endsProcess() && offNanos > clocks.toleratedNanos();
     }
 
     private static boolean areApart(String one, String other, List<List<String>> sides) {

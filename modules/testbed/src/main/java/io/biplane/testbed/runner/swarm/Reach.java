@@ -1,11 +1,13 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 
 import java.util.Collections;
 import java.util.EnumSet;
@@ -14,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How far a run got: a run in which nothing happened holds every promise.
@@ -52,7 +56,7 @@ public record Reach(
 
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
-        /** A load had operations due, and none acknowledged any more. */
+        /** A load had operations due and none acknowledged, or some unanswered long after. */
         NOT_SERVED,
         /** The last fault lasted to the end, or no operation was due after it. */
         NO_CALM,
@@ -83,8 +87,14 @@ public record Reach(
     /** Of a run, as far as it came. */
     static Reach of(RunResult result) {
         TreeMap<String, Integer> faults = new TreeMap<>();
+        Set<String> disturbing = result.header().scenarios().stream()
+                .flatMap(scenario -> scenario.timeline().stream())
+                .filter(TimelineStep::disturbs)
+                .map(TimelineStep::id)
+                .collect(Collectors.toCollection(TreeSet::new));
         result.variants().stream()
-                .flatMap(variant -> effectiveFaults(variant).stream())
+                .flatMap(Reach::effective)
+                .filter(step -> step.action().isFault() || disturbing.contains(step.step()))
                 .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
         TreeMap<String, Long> buggified = new TreeMap<>();
         result.variants()
@@ -132,13 +142,15 @@ public record Reach(
     }
 
     private static List<FaultWindow> effectiveFaults(VariantResult variant) {
+        return effective(variant).filter(step -> step.action().isFault()).toList();
+    }
+
+    private static Stream<FaultWindow> effective(VariantResult variant) {
         Set<String> idle = new TreeSet<>();
         variant.findings().steps().stream()
                 .filter(step -> WITHOUT_EFFECT.contains(step.ending()))
                 .forEach(step -> idle.add(step.step()));
-        return variant.course().faults().stream()
-                .filter(fault -> fault.action().isFault() && !idle.contains(fault.step()))
-                .toList();
+        return variant.course().faults().stream().filter(step -> !idle.contains(step.step()));
     }
 
     private static long ok(List<OperationTotal> totals) {
@@ -146,13 +158,13 @@ public record Reach(
     }
 
     private static Recovery recovery(VariantResult variant) {
-        List<OperationTotal> due = variant.traffic().afterFaults().stream()
-                .filter(total -> total.ok() + total.errors() > 0)
+        List<AfterFaults> due = variant.traffic().afterFaults().stream()
+                .filter(load -> load.total().ok() + load.total().errors() > 0)
                 .toList();
         if (due.isEmpty()) {
             return Recovery.NO_CALM;
         }
-        return due.stream().anyMatch(total -> total.ok() == 0)
+        return due.stream().anyMatch(load -> load.total().ok() == 0 || load.lateUnanswered() > 0)
                 ? Recovery.NOT_SERVED
                 : Recovery.SERVED;
     }

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.swarm;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +62,10 @@ public record Swarm(
                             .toList());
         }
 
-        private List<String> faults() {
+        private List<String> verbs(Predicate<TimelineStep> isMeant) {
             return header.scenarios().stream()
                     .flatMap(scenario -> scenario.timeline().stream())
-                    .filter(step -> step.verb().facts().fault())
+                    .filter(isMeant)
                     .map(step -> step.verb().name())
                     .toList();
         }
@@ -187,7 +190,8 @@ public record Swarm(
     /** How often each kind of fault that the files have took effect, by verb. */
     public Map<String, Integer> faults() {
         TreeMap<String, Integer> counts = new TreeMap<>();
-        files.forEach(file -> file.faults().forEach(verb -> counts.put(verb, 0)));
+        files.forEach(
+                file -> file.verbs(TimelineStep::disturbs).forEach(verb -> counts.put(verb, 0)));
         runs.forEach(run -> run.reach()
                 .faults()
                 .forEach((verb, count) -> counts.merge(verb, count, Integer::sum)));
@@ -196,7 +200,10 @@ public record Swarm(
 
     /** Which state changes the runs saw, and during which faults. */
     public ChangeCoverage changes() {
-        return ChangeCoverage.of(faults().keySet(), runs);
+        Set<String> verbs = new TreeSet<>();
+        files.forEach(
+                file -> verbs.addAll(file.verbs(step -> step.verb().facts().fault())));
+        return ChangeCoverage.of(verbs, runs);
     }
 
     /** How long clients had nothing, phase by phase. */

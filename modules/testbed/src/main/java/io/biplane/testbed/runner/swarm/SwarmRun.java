@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -130,7 +131,7 @@ public record SwarmRun(
     private static boolean hasFaults(RunHeader header) {
         return header.scenarios().stream()
                 .flatMap(scenario -> scenario.timeline().stream())
-                .anyMatch(step -> step.verb().facts().fault());
+                .anyMatch(TimelineStep::disturbs);
     }
 
     private static Verdict verdict(SeedRun run, Reach reach, boolean hasFaults) {

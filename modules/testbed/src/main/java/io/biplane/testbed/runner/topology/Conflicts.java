@@ -97,6 +97,7 @@ public final class Conflicts {
         return verb instanceof MachineFault.SlowDisk
                 || verb instanceof MachineFault.DiskStall
                 || verb instanceof MachineFault.DiskFull
-                || verb instanceof MachineFault.SyncError;
+                || verb instanceof MachineFault.SyncError
+                || verb instanceof MachineFault.LostSync;
     }
 }
