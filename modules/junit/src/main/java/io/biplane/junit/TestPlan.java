@@ -180,7 +180,8 @@ record TestPlan(
         elements.nearest(Nodes.class).ifPresent(scenario::nodes);
         elements.nearest(Compare.class).ifPresent(scenario::compare);
         elements.nearest(Swarm.class).ifPresent(swarm -> scenario.swarming());
-        return scenario.build(elements.nearest(Clients.class));
+        return scenario.build(
+                elements.nearest(Clients.class).map(TestElements.Written::annotation));
     }
 
     /** Those of a class may be meant for its other tests. */

@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.TestElements.Written;
 import io.biplane.junit.instance.TestName;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.language.InvalidScenario;
@@ -13,13 +14,17 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is simulated for a test.
@@ -93,72 +98,94 @@ record TestScenario(
                 Overrides.NONE.with("storage", "heap", "@BiplaneTest");
 
         private final TestName test;
-        private Overrides overrides = ON_HEAP;
+        private final List<Change> changes = new ArrayList<>();
         private String path = "";
         private boolean isSwarming;
+
+        /**
+         * What an annotation sets.
+         *
+         * @param key that it is about, which a comparison does not have as its path
+         */
+        private record Change(Written<?> by, String key, Overrides.Setting setting) {}
 
         Builder(TestName test) {
             this.test = test;
         }
 
         /** @param written the nearest first; one without a file changes that of the next */
-        void file(List<Scenario> written) {
-            if (written.isEmpty()) {
-                return;
-            }
-            Scenario scenario = written.get(0);
-            path = scenario.value();
-            if (path.isEmpty()) {
-                file(written.subList(1, written.size()));
-            }
-            for (String setting : scenario.set()) {
-                int equals = setting.indexOf('=');
-                if (equals < 1) {
-                    throw TestPlan.refused(
-                            test,
-                            "@Scenario(set = \"" + setting + "\"): write KEY=VALUE, such as "
-                                    + "clusters.*.version=24.3");
+        void file(List<Written<Scenario>> written) {
+            for (Written<Scenario> scenario : written) {
+                Arrays.stream(scenario.annotation().set())
+                        .forEach(setting -> set(scenario, setting));
+                path = scenario.annotation().value();
+                if (!path.isEmpty()) {
+                    return;
                 }
-                overrides = overrides.with(
-                        setting.substring(0, equals),
-                        setting.substring(equals + 1),
-                        "@Scenario(set = \"" + setting + "\")");
             }
         }
 
-        void nodes(Nodes nodes) {
-            String annotation = "@Nodes(" + nodes.value() + ")";
-            refuseAnother("clusters.*.nodes", annotation);
-            overrides =
-                    overrides.with("clusters.*.nodes", String.valueOf(nodes.value()), annotation);
+        private void set(Written<Scenario> by, String setting) {
+            String annotation = "@Scenario(set = \"" + setting + "\")";
+            int equals = setting.indexOf('=');
+            if (equals < 1) {
+                throw TestPlan.refused(
+                        test, annotation + ": write KEY=VALUE, such as clusters.*.version=24.3");
+            }
+            String key = setting.substring(0, equals);
+            add(by, key, new Overrides.Setting(key, setting.substring(equals + 1), annotation));
         }
 
-        private void refuseAnother(String key, String annotation) {
-            overrides.settings().stream()
-                    .skip(ON_HEAP.settings().size())
-                    .filter(other -> KeyPath.parse(other.path()).meets(KeyPath.parse(key)))
-                    .findFirst()
-                    .ifPresent(other -> {
-                        throw TestPlan.refused(
-                                test,
-                                annotation + " and " + other.flag()
-                                        + " contradict: remove one of the two");
-                    });
+        void nodes(Written<Nodes> by) {
+            String count = String.valueOf(by.annotation().value());
+            String key = "clusters.*.nodes";
+            add(by, key, new Overrides.Setting(key, count, "@Nodes(" + count + ")"));
         }
 
-        void compare(Compare compare) {
+        void compare(Written<Compare> by) {
+            Compare compare = by.annotation();
+            String annotation = "@Compare(key = \"" + compare.key() + "\")";
             if (compare.values().length < 2) {
                 throw TestPlan.refused(
                         test,
-                        "@Compare(key = \"" + compare.key() + "\"): name at least two values, or"
-                                + " set one by @Scenario(set = \"" + compare.key() + "=…\")");
+                        annotation + ": name at least two values, or set one by @Scenario(set = \""
+                                + compare.key() + "=…\")");
             }
-            String annotation = "@Compare(key = \"" + compare.key() + "\")";
-            refuseAnother(compare.key(), annotation);
-            overrides = overrides.with(
-                    "compare.\"" + compare.key() + "\"",
-                    quoted(compare.values()).toString(),
-                    annotation);
+            add(
+                    by,
+                    compare.key(),
+                    new Overrides.Setting(
+                            "compare.\"" + compare.key() + "\"",
+                            quoted(compare.values()).toString(),
+                            annotation));
+        }
+
+        /** Of two annotations side by side neither is nearer. */
+        private void add(Written<?> by, String key, Overrides.Setting setting) {
+            for (Change other : changes) {
+                if (other.by().distance() == by.distance()
+                        && !other.by().equals(by)
+                        && KeyPath.parse(other.key()).meets(KeyPath.parse(key))) {
+                    throw TestPlan.refused(
+                            test,
+                            setting.flag() + " and " + other.setting().flag()
+                                    + " contradict: remove one of the two");
+                }
+            }
+            changes.add(new Change(by, key, setting));
+        }
+
+        /** The nearest last. */
+        private Overrides overrides() {
+            return new Overrides(
+                    OptionalLong.empty(),
+                    Stream.concat(
+                                    ON_HEAP.settings().stream(),
+                                    changes.stream()
+                                            .sorted(Comparator.comparingInt(
+                                                    one -> -one.by().distance()))
+                                            .map(Change::setting))
+                            .toList());
         }
 
         private static List<String> quoted(String... values) {
@@ -191,8 +218,8 @@ record TestScenario(
                         ? ScenarioFile.parse(
                                 test.toString(),
                                 DEFAULT.formatted(test, load.begin(), load.checks()),
-                                overrides)
-                        : ScenarioFile.parse(path, text(), overrides);
+                                overrides())
+                        : ScenarioFile.parse(path, text(), overrides());
                 List<Class<?>> own = OwnClass.require(file);
                 Map<String, List<Coverage>> sometimes = new TreeMap<>();
                 if (!path.isEmpty()) {

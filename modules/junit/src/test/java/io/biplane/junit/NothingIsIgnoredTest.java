@@ -10,6 +10,7 @@ import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.kernel.sim.Simulation;
 
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -25,6 +26,8 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +46,7 @@ class NothingIsIgnoredTest {
         void runs(SimClock clock) {}
     }
 
-    @Scenario("too-slow.yaml")
+    @Scenario(value = "too-slow.yaml", set = "load.kv.clients=3")
     static class SetsAndCompares {
         @BiplaneTest(seeds = 1)
         @Scenario(set = "horizon=300ms")
@@ -131,7 +134,9 @@ class NothingIsIgnoredTest {
     static class DropsItsFuture {
         @BiplaneTest(seeds = 1)
         void runs(Simulation simulation, SimClock clock) {
-            CompletableFuture.completedFuture(1).thenAccept(one -> assertEquals(2, one));
+            CompletableFuture.completedFuture(1)
+                    .thenAccept(one -> assertEquals(2, one))
+                    .thenRun(() -> {});
             clock.run("1s");
         }
     }
@@ -175,6 +180,12 @@ class NothingIsIgnoredTest {
             CompletableFuture<Integer> one = CompletableFuture.completedFuture(1);
             one.thenAccept(seen -> assertEquals(1, seen)).join();
             one.thenAccept(seen -> Expect.always(seen == 1, "it is one"));
+            SoftAssertions softly = new SoftAssertions();
+            one.thenAccept(seen -> softly.assertThat(seen).isOne());
+            List<Object> kept = new ArrayList<>();
+            one.thenAccept(seen -> kept.add(new AssertionError("kept")));
+            one.thenAccept(seen -> kept.add((Runnable) () -> fail("later")));
+            Expect.sometimes(true, kept.size() == 2 ? "both are kept" : "one is not");
             clock.run("1s");
         }
     }

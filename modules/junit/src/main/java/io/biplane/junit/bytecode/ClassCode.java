@@ -45,7 +45,9 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         /** Reads or writes a static field. */
         FIELD,
         /** Has given the method to a future as its callback, and drops what comes of that. */
-        DROPPED_CALLBACK
+        DROPPED_CALLBACK,
+        /** Throws what it has just made. */
+        THROW
     }
 
     /**
@@ -55,8 +57,15 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
      * @param place file and line
      * @param constants the number 0.0 and texts, where loaded since the reference before it; a text
      *     only when it was the last value
+     * @param isHandle whether it is a lambda, or names the method without calling it
      */
-    record Reference(Kind kind, String owner, String method, String place, List<Object> constants) {
+    record Reference(
+            Kind kind,
+            String owner,
+            String method,
+            String place,
+            List<Object> constants,
+            boolean isHandle) {
         /** Of the method. */
         String name() {
             return method.substring(0, Math.max(0, method.indexOf('(')));
@@ -140,8 +149,8 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
         private final String allowed;
         private final List<Object> constants = new ArrayList<>();
 
-        /** Those of the references that are lambdas, or name a method without calling it. */
-        private final List<Reference> handles = new ArrayList<>();
+        /** Where branches meet: the last value there is one of several. */
+        private final List<Label> targets = new ArrayList<>();
 
         private int line;
         private boolean isAllowed;
@@ -170,7 +179,25 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
             if (opcode == Opcodes.DCONST_0) {
                 constants.add(0.0);
             } else if (opcode == Opcodes.POP) {
-                noteDroppedCallback();
+                droppedCallbacks(references)
+                        .forEach(one -> add(Kind.DROPPED_CALLBACK, one.owner(), one.method()));
+            } else if (opcode == Opcodes.ATHROW && !references.isEmpty()) {
+                Reference last = references.get(references.size() - 1);
+                if (last.name().equals("<init>")) {
+                    add(Kind.THROW, last.owner(), "");
+                }
+            }
+        }
+
+        @Override
+        public void visitJumpInsn(int opcode, Label target) {
+            targets.add(target);
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            if (targets.contains(label)) {
+                forgetText();
             }
         }
 
@@ -191,21 +218,25 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
             constants.removeIf(String.class::isInstance);
         }
 
-        private void noteDroppedCallback() {
-            int at = references.size() - 1;
-            if (at < 1
-                    || !TAKES_CALLBACK
-                            .matcher(references.get(at).owner() + "."
-                                    + references.get(at).name())
+        /** Of the chain of stages that the references end with, back to one that sees failures. */
+        private static List<Reference> droppedCallbacks(List<Reference> before) {
+            List<Reference> callbacks = new ArrayList<>();
+            int at = before.size() - 1;
+            while (at > 0
+                    && TAKES_CALLBACK
+                            .matcher(before.get(at).owner() + "."
+                                    + before.get(at).name())
                             .matches()) {
-                return;
+                // The callback is the last argument, or stands before an executor.
+                int callback =
+                        at - (at > 1 && before.get(at - 1).method().endsWith("Executor;") ? 2 : 1);
+                if (!before.get(callback).isHandle()) {
+                    break;
+                }
+                callbacks.add(before.get(callback));
+                at = before.get(at).name().startsWith("then") ? callback - 1 : 0;
             }
-            // The callback is the last argument, or stands before an executor.
-            boolean hasExecutor = references.get(at - 1).method().endsWith("Executor;");
-            Reference callback = references.get(Math.max(0, at - (hasExecutor ? 2 : 1)));
-            if (handles.contains(callback)) {
-                add(Kind.DROPPED_CALLBACK, callback.owner(), callback.method());
-            }
+            return callbacks;
         }
 
         @Override
@@ -252,16 +283,18 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
             add(
                     isVirtual ? Kind.VIRTUAL : Kind.DIRECT,
                     handle.getOwner(),
-                    handle.getName() + handle.getDesc());
-            if (!isAllowed) {
-                handles.add(references.get(references.size() - 1));
-            }
+                    handle.getName() + handle.getDesc(),
+                    true);
         }
 
         private void add(Kind kind, String owner, String method) {
+            add(kind, owner, method, false);
+        }
+
+        private void add(Kind kind, String owner, String method, boolean isHandle) {
             if (!isAllowed) {
                 references.add(new Reference(
-                        kind, owner, method, file + ":" + line, List.copyOf(constants)));
+                        kind, owner, method, file + ":" + line, List.copyOf(constants), isHandle));
             }
             constants.clear();
         }

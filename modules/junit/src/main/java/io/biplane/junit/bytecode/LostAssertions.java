@@ -5,19 +5,24 @@ import io.biplane.junit.bytecode.ClassCode.Reference;
 
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Finds assertions that cannot fail a test: a future keeps what its callback throws, and the test
  * drops that future.
  */
 public final class LostAssertions {
+    /** Whose methods throw; soft assertions collect, and are none of them. */
     private static final List<String> LIBRARIES = List.of(
             "org/junit/jupiter/api/Assertions",
             "org/junit/Assert",
-            "org/assertj/",
+            "org/assertj/core/api/Assertions",
+            "org/assertj/core/api/BDDAssertions",
             "org/hamcrest/MatcherAssert",
-            "com/google/common/truth/");
+            "com/google/common/truth/Truth");
 
     private LostAssertions() {}
 
@@ -43,16 +48,26 @@ public final class LostAssertions {
         }
     }
 
+    /** What it calls itself: a lambda that it makes may run anywhere. */
     private static List<Reference> reachedBy(Reference callback, TestCode code) {
-        ReachedCode reached = new ReachedCode(code.project());
-        reached.callAlone(callback);
-        return reached.references();
+        List<Reference> reached = new ArrayList<>(List.of(callback));
+        Set<String> read = new TreeSet<>();
+        for (int i = 0; i < reached.size(); i++) {
+            Reference call = reached.get(i);
+            if (read.add(call.owner() + "." + call.method())) {
+                code.project().implementing(call.owner(), call.method()).stream()
+                        .flatMap(type -> type.methods().get(call.method()).references().stream())
+                        .filter(next -> !next.isHandle())
+                        .forEach(reached::add);
+            }
+        }
+        return reached;
     }
 
     /** An {@code assert} in the code that is tested is that code's own matter. */
     private static boolean asserts(Reference reached, Reference callback, TestCode code) {
-        return LIBRARIES.stream().anyMatch(reached.owner()::startsWith)
-                || reached.kind() == Kind.NEW
+        return LIBRARIES.contains(reached.owner())
+                || reached.kind() == Kind.THROW
                         && reached.owner().equals("java/lang/AssertionError")
                         && code.isOfTheTest(callback.owner())
                         && reached.file().equals(callback.file());

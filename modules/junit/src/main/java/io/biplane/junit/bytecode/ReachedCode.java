@@ -40,12 +40,6 @@ final class ReachedCode {
         });
     }
 
-    /** A callback is called, of a class that is initialised already. */
-    void callAlone(Reference callback) {
-        project.implementing(callback.owner(), callback.method())
-                .ifPresentOrElse(code -> reach(code, callback.method()), () -> open.add(callback));
-    }
-
     /** There is an instance of a class. */
     void make(String type) {
         if (project.find(type).isPresent() && made.add(type)) {
@@ -78,7 +72,7 @@ final class ReachedCode {
             case VIRTUAL -> callVirtual(new Call(owner, reference.method()));
             case NEW -> make(owner);
             case FIELD -> initialise(owner);
-            case DROPPED_CALLBACK -> {} // followed where it is written
+            case DROPPED_CALLBACK, THROW -> {} // followed where it is written
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,15 +42,26 @@ public record TestElements(Method method, List<Class<?>> classes) {
         return new TestElements(context.getRequiredTestMethod(), classes);
     }
 
+    /**
+     * An annotation, and how far from the test it stands.
+     *
+     * @param distance 0 on the method
+     */
+    public record Written<A extends Annotation>(A annotation, int distance) {}
+
     /** The nearest annotation of a type. */
-    public <A extends Annotation> Optional<A> nearest(Class<A> type) {
+    public <A extends Annotation> Optional<Written<A>> nearest(Class<A> type) {
         return all(type).stream().findFirst();
     }
 
     /** That of the method, of its class and what this extends, then of the classes around it. */
-    public <A extends Annotation> List<A> all(Class<A> type) {
-        return elements()
-                .flatMap(element -> AnnotationSupport.findAnnotation(element, type).stream())
+    public <A extends Annotation> List<Written<A>> all(Class<A> type) {
+        List<AnnotatedElement> elements = elements().toList();
+        return IntStream.range(0, elements.size())
+                .boxed()
+                .flatMap(distance -> AnnotationSupport.findAnnotation(elements.get(distance), type)
+                        .map(annotation -> new Written<>(annotation, distance))
+                        .stream())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.kernel.cpu;
 
+import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.fault.HostFaults;
 import io.biplane.kernel.loop.EventLoop;
@@ -116,14 +117,22 @@ public final class MachineClock {
         // Only then: each jump rounds what the drift has gained so far to whole nanoseconds.
         if (offsetNanos != wrong.offsetNanos() || ppm != driftPpm) {
             jump(offsetNanos - wrong.offsetNanos());
-            wrong = new Wrong(offsetNanos, ppm - ownDriftPpm, wrong.gainedNanos());
+            // What a drift has gained goes with it: the clock is set right, as NTP would do.
+            long gainedNanos = ppm == driftPpm ? wrong.gainedNanos() : gainedByDrifts();
+            jump(gainedNanos - wrong.gainedNanos());
+            wrong = new Wrong(offsetNanos, ppm - ownDriftPpm, gainedNanos);
             driftPpm = ppm;
         }
-        // With the last such fault the clock is set right, as NTP would do.
-        if (wrong.gainedNanos() != 0 && !faults.any(HostFault.ClockDrift.class)) {
-            jump(-wrong.gainedNanos());
-            wrong = new Wrong(offsetNanos, 0, 0);
+    }
+
+    private long gainedByDrifts() {
+        long nanos = 0;
+        for (ActiveFault active : faults.active()) {
+            if (active.fault() instanceof HostFault.ClockDrift drift) {
+                nanos += gained(loop.nowNanos() - active.sinceNanos(), drift.ppm());
+            }
         }
+        return nanos;
     }
 
     /** Drift now, with what the faults add, parts per million. */

@@ -136,9 +136,19 @@ class HostFaultsTest {
         begin(new HostFault.ClockOffset(-500 * MS), 1_000, 3_000);
         simulation.runUntil(2_000 * MS);
         assertThat(host.clock().driftPpm()).isEqualTo(4_000);
-        assertThat(host.clock().wallNanos()).isEqualTo((2_000 + 4 + 5 - 500) * MS);
+        assertThat(host.clock().wallNanos()).isEqualTo((2_000 + 8 - 500) * MS);
         simulation.runUntil(4_000 * MS);
-        assertThat(host.clock().wallNanos()).isEqualTo((4_000 + 4 + 5 + 8) * MS);
+        assertThat(host.clock().wallNanos()).isEqualTo((4_000 + 16) * MS);
+    }
+
+    @Test
+    void when_oneOfTwoDriftsIsOver_then_whatItHasGainedIsTakenBack() {
+        begin(new HostFault.ClockDrift(1_000), 0, 3_000);
+        begin(new HostFault.ClockDrift(200_000), 1_000, 2_000);
+        simulation.runUntil(1_500 * MS);
+        assertThat(host.clock().wallNanos()).isEqualTo(1_601_500_000L);
+        simulation.runUntil(2_000 * MS);
+        assertThat(host.clock().wallNanos()).isEqualTo((2_000 + 2) * MS);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.biplane.scenario.timeline;
 import io.biplane.base.random.Latency;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 
 /** Values of a verb's keys as text, the way the language writes them. Pure. */
@@ -73,6 +74,7 @@ public final class Amounts {
 
     /** A fraction of 1 in percent. */
     static String share(double fraction) {
-        return plain(BigDecimal.valueOf(fraction).movePointRight(2)) + "%";
+        return plain(BigDecimal.valueOf(fraction).round(MathContext.DECIMAL32).movePointRight(2))
+                + "%";
     }
 }

@@ -27,6 +27,12 @@ import java.util.function.Function;
  * {@link LastingFaults}.
  */
 final class FaultVerbs {
+    /**
+     * What lost syncs left is kept by the next real one: that of a liveness heartbeat at the
+     * latest.
+     */
+    private static final long NEXT_SYNC_NANOS = 5_000_000_000L;
+
     private final Faults faults;
     private final LastingFaults lasting;
     /** Finds the range that a reference means. */
@@ -187,12 +193,14 @@ final class FaultVerbs {
             cluster.node(name).id().ifPresent(cluster.invariants()::distrustDisk);
         }
         lasting.awaitsPowerLoss(
-                firing, of(firing).begin(new HostFault.LostSyncs(), firing.nodes()));
+                firing,
+                of(firing).begin(new HostFault.LostSyncs(), firing.nodes()),
+                NEXT_SYNC_NANOS);
     }
 
     void tearTails(MachineFault.TornTail verb, Firing firing) {
         lasting.awaitsPowerLoss(
-                firing, of(firing).begin(new HostFault.TornTails(), firing.nodes()));
+                firing, of(firing).begin(new HostFault.TornTails(), firing.nodes()), 0);
     }
 
     void damageDisk(MachineFault.DamageDisk verb, Firing firing) {

@@ -33,8 +33,8 @@ final class LastingFaults {
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
-    /** Ids of steps whose faults show only in a loss of power, and have met none. */
-    private final Set<String> dormant = new TreeSet<>();
+    /** Machines by the id of a step whose fault shows only in a loss of power, and has met none. */
+    private final Map<String, List<String>> dormant = new TreeMap<>();
 
     /** Over what nodes may end themselves while a fault lasts. */
     private enum Danger {
@@ -80,16 +80,25 @@ final class LastingFaults {
         began(firing, fault, Danger.DISKS);
     }
 
-    /** A fault that does nothing unless one of its machines loses its power is in force. */
-    void awaitsPowerLoss(Firing firing, Fault fault) {
-        dormant.add(firing.step().id());
+    /**
+     * A fault that does nothing unless one of its machines loses its power is in force.
+     *
+     * @param afterNanos how long after its end that may still show it
+     */
+    void awaitsPowerLoss(Firing firing, Fault fault, long afterNanos) {
+        dormant.put(firing.step().id(), firing.nodes());
+        Runnable judge = () -> {
+            if (dormant.remove(firing.step().id()) != null) {
+                firing.missed(StepOutcome.Ending.NO_EFFECT, "it met no loss of power");
+            }
+        };
+        fault.onEnd(afterNanos == 0 ? judge : () -> world.simulation().after(afterNanos, judge));
         began(firing, fault, Danger.NONE);
     }
 
     /** Some machines are about to be switched off. */
     void powerIsLost(List<String> machines) {
-        dormant.removeIf(
-                id -> lasting.get(id).firing().nodes().stream().anyMatch(machines::contains));
+        dormant.values().removeIf(own -> own.stream().anyMatch(machines::contains));
     }
 
     private void began(Firing firing, Fault fault, Danger danger) {
@@ -199,10 +208,6 @@ final class LastingFaults {
 
     private void ended(String stepId) {
         Lasting ended = lasting.remove(stepId);
-        if (dormant.remove(stepId)) {
-            ended.firing()
-                    .missed(StepOutcome.Ending.NO_EFFECT, "no power was lost while it lasted");
-        }
         // Whoever ended itself meanwhile did so over this fault, or over another that lasts.
         List<SimNode> back = ended.danger() == Danger.NONE
                 ? List.of()

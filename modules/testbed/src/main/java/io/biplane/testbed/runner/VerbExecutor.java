@@ -279,7 +279,7 @@ final class VerbExecutor {
         if (verb.facts().fault()) {
             world.simulation().calm(false);
         }
-        guard.begins(verb, firing.sides());
+        guard.begins(firing.step(), firing.sides(), firing.progress().atNanos());
         if (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode) {
             lasting.powerIsLost(firing.nodes());
         }

@@ -211,6 +211,16 @@ final class VerbBinder {
                             "no side names '" + beside.get() + "'",
                             "write it as 'between' does: with " + sides.get(0).get(0));
         }
+        sides.stream()
+                .flatMap(List::stream)
+                .filter(target -> target instanceof Target.Clients && beside.isPresent())
+                .forEach(clients -> known.context()
+                        .report(
+                                clients.position(),
+                                Problem.Kind.MEANING,
+                                "'clients: with " + beside.get()
+                                        + "' has put all clients on a side already",
+                                "leave one of the two out"));
         return new NetworkFault.Partition(sides, clientsSide);
     }
 

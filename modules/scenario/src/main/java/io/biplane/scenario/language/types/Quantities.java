@@ -316,11 +316,13 @@ public final class Quantities {
         }
     }
 
-    /** In hundredths of a percent. */
+    /** In hundredths of a percent; in millionths from a range of less than one. */
     private static String drawShare(Double from, Double to, SimRandom random) throws BadValue {
         checkOrder(from, to);
-        long drawn = random.between(Math.round(from * 10_000), Math.round(to * 10_000));
-        return BigDecimal.valueOf(drawn, 2).stripTrailingZeros().toPlainString() + "%";
+        int digits = to - from < 0.01 ? 6 : 2;
+        double steps = 100 * StrictMath.pow(10, digits);
+        long drawn = random.between(Math.round(from * steps), Math.round(to * steps));
+        return BigDecimal.valueOf(drawn, digits).stripTrailingZeros().toPlainString() + "%";
     }
 
     private static String drawWhole(Double from, Double to, SimRandom random) throws BadValue {

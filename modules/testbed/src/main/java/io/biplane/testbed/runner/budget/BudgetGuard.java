@@ -1,18 +1,14 @@
 package io.biplane.testbed.runner.budget;
 
-import io.biplane.kernel.fault.ActiveFault;
-import io.biplane.kernel.fault.HostFault;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
-import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -31,11 +27,8 @@ import java.util.stream.IntStream;
  * which nodes take part.
  */
 public final class BudgetGuard {
-    /** Our choice: a clock that drifts beyond the limit within so long costs its node. */
-    private static final long DRIFT_SECONDS = 60;
-
     private final FaultBudget budget;
-    private final ClockLimits clocks;
+    private final WrongClocks clocks;
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
     /**
@@ -51,7 +44,7 @@ public final class BudgetGuard {
      */
     public BudgetGuard(Scenario scenario, SimClusters clusters, UnaryOperator<String> rangeNames) {
         this.budget = scenario.budget();
-        this.clocks = scenario.environment().clocks().limits();
+        this.clocks = new WrongClocks(scenario);
         this.clusters = clusters;
         this.rangeNames = rangeNames;
     }
@@ -69,7 +62,7 @@ public final class BudgetGuard {
                         || FaultBudget.takesNodesInTurn(verb) && !isWrittenIn(quiet, step))
                 .map(quiet -> "it is quiet until " + DurationText.print(quiet.untilNanos()))
                 .or(() -> clusters.all().stream()
-                        .flatMap(cluster -> objection(verb, sides, cluster).stream())
+                        .flatMap(cluster -> objection(step, sides, atNanos, cluster).stream())
                         .findFirst());
     }
 
@@ -79,16 +72,22 @@ public final class BudgetGuard {
                 && budget.quietAt(at.atNanos()).equals(Optional.of(quiet));
     }
 
-    private Optional<String> objection(Verb verb, List<List<String>> sides, SimCluster cluster) {
+    private Optional<String> objection(
+            TimelineStep step, List<List<String>> sides, long atNanos, SimCluster cluster) {
+        Verb verb = step.verb();
         boolean isDiskSafe = !budget.isRecoverable() || !FaultBudget.isForGood(verb);
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
         Set<String> unavailable = Availability.unavailable(cluster);
         Availability.members(cluster).stream()
-                .filter(this::hasWrongClock)
+                .filter(clocks::isLost)
                 .forEach(node -> unavailable.add(node.name()));
         Set<String> taken = taken(verb, sides, cluster, unavailable);
+        sides.stream()
+                .flatMap(List::stream)
+                .filter(name -> clocks.wouldLose(clusters.node(name), step, atNanos))
+                .forEach(taken::add);
         taken.retainAll(
                 Availability.members(cluster).stream().map(SimNode::name).toList());
         if (taken.isEmpty()) {
@@ -103,13 +102,10 @@ public final class BudgetGuard {
      * those that it leaves without a majority; of nodes that take turns, the first, or one that is
      * away already.
      */
-    private Set<String> taken(
+    private static Set<String> taken(
             Verb verb, List<List<String>> sides, SimCluster cluster, Set<String> away) {
         Set<String> taken = new TreeSet<>();
-        if (FaultBudget.takesItsNodes(verb)
-                || verb instanceof MachineFault.ClockJump jump && endsItself(jump.byNanos(), 0)
-                || verb instanceof MachineFault.ClockSkew skew
-                        && endsItself(0, (long) skew.driftPpm())) {
+        if (FaultBudget.takesItsNodes(verb)) {
             sides.forEach(taken::addAll);
         } else if (FaultBudget.cutsItsSides(verb)) {
             sides.forEach(taken::addAll);
@@ -126,22 +122,6 @@ public final class BudgetGuard {
                     .ifPresent(taken::add);
         }
         return taken;
-    }
-
-    /** Its node is as good as gone, though it takes some pings to notice. */
-    private boolean hasWrongClock(SimNode node) {
-        long offsetNanos = 0;
-        long ppm = 0;
-        for (ActiveFault active : node.host().faults()) {
-            offsetNanos += active.fault() instanceof HostFault.ClockOffset off ? off.nanos() : 0;
-            ppm += active.fault() instanceof HostFault.ClockDrift drift ? drift.ppm() : 0;
-        }
-        return endsItself(offsetNanos, ppm);
-    }
-
-    private boolean endsItself(long offsetNanos, long ppm) {
-        long offNanos = Math.abs(offsetNanos) + Math.abs(ppm) * DRIFT_SECONDS * 1_000;
-        return clocks.endsProcess() && offNanos > clocks.toleratedNanos();
     }
 
     private static boolean areApart(String one, String other, List<List<String>> sides) {
@@ -225,8 +205,10 @@ public final class BudgetGuard {
                 && !damaged.contains(cluster.fullName(replica.node().toString()));
     }
 
-    /** A verb begins. */
-    public void begins(Verb verb, List<List<String>> sides) {
+    /** A step begins, at an instant since the run's zero. */
+    public void begins(TimelineStep step, List<List<String>> sides, long atNanos) {
+        Verb verb = step.verb();
+        sides.forEach(side -> side.forEach(name -> clocks.begins(name, step, atNanos)));
         if (FaultBudget.harmsRecords(verb)) {
             for (String name : sides.get(0)) {
                 SimNode node = clusters.node(name);

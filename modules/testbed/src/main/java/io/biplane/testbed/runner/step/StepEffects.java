@@ -96,6 +96,9 @@ public final class StepEffects {
     public List<String> reasons(Verb verb, List<List<String>> names) {
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
+        if (names.size() > 1 && names.stream().allMatch(List::isEmpty)) {
+            reasons.add("no side has a node, and clients talk to nodes alone");
+        }
         Set<String> seen = new LinkedHashSet<>();
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
