@@ -161,6 +161,12 @@ class SwarmTest {
         assertThat(run(again, "--seeds", "2..5", "--jobs", "1")).isEqualTo(0);
         assertThat(order).containsExactly(2L, 3L, 4L, 5L);
         assertThat(folder.resolve("a/swarm-corpus.tsv"))
+                .as("with other flags they are other runs")
+                .content()
+                .hasLineCount(3);
+        assertThat(run(session("a"), "--seeds", "2..3", "--jobs", "1", "--set", "load.kv.keys=4"))
+                .isEqualTo(0);
+        assertThat(folder.resolve("a/swarm-corpus.tsv"))
                 .as("seeds that held since are forgotten")
                 .content()
                 .startsWith("1\t")

@@ -46,6 +46,7 @@ class ParallelSeedsTest {
             }
         }
 
+        @RealTimeAllowed("runs wait for each other, and no longer than a minute")
         private static void suffer(String step, Chaos chaos, History history, SimClock clock)
                 throws InterruptedException {
             together.countDown();
@@ -88,6 +89,7 @@ class ParallelSeedsTest {
         static volatile CountDownLatch third = new CountDownLatch(0);
 
         @BiplaneTest(seeds = 3)
+        @RealTimeAllowed("one run waits for another, and no longer than a minute")
         void test(Simulation simulation) throws InterruptedException {
             if (simulation.seed() == 3) {
                 third.countDown();

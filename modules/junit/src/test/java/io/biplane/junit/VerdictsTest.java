@@ -226,7 +226,7 @@ class VerdictsTest {
             asserted_in_a_set_up  | while it starts at io.biplane.junit.VerdictsTest
             claimed_under_supervision | never a greeting: it happened
             final_read_throws     | BadEnd: what follows in look threw IndexOutOfBoundsException
-            four_or_five          | @Nodes(5) and clusters.*.nodes of @Scenario or @Compare contradict
+            four_or_five          | @Nodes(5) and @Scenario(set = "clusters.*.nodes=4") contradict
             """)
     void it_is_red_and_says_why(String test, String why) {
         Launched launched = launch(test, "biplane.shrink", "0");

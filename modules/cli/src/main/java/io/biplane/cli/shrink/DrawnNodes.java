@@ -72,6 +72,7 @@ final class DrawnNodes {
         return baseline.judged().fired().stream()
                 .filter(window -> window.step().equals(step.id()))
                 .map(FaultWindow::label)
+                .filter(label -> NODE.matcher(label).find())
                 .flatMap(label ->
                         Pattern.compile(" [|>] ").splitAsStream(label.replaceFirst(", .*", "")))
                 .map(side ->

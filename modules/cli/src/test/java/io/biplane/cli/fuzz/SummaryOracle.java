@@ -155,6 +155,13 @@ final class SummaryOracle {
                 .toList();
     }
 
+    /** Operations that were over in a part of the run, whenever they were due. */
+    private List<Operation> ended(long from, long until, Predicate<Operation> which) {
+        return counting(0, Long.MAX_VALUE, which).stream()
+                .filter(operation -> from <= operation.doneAt() && operation.doneAt() < until)
+                .toList();
+    }
+
     /** When it was due; but what is under way when a step fires in a calm belongs to that step. */
     private long belongsTo(Operation operation) {
         Optional<FaultWindow> next = result.course().faults().stream()
@@ -366,12 +373,12 @@ final class SummaryOracle {
                     .findFirst();
         }
         Metric.OfLoad ofLoad = (Metric.OfLoad) metric;
-        List<Operation> own = counting(
-                from,
-                until,
-                operation -> operation.load().equals(ofLoad.load())
-                        && plane.map(name -> isOn(name, operation)).orElse(true)
-                        && ofLoad.operation().map(operation.name()::equals).orElse(true));
+        Predicate<Operation> isMeant = operation -> operation.load().equals(ofLoad.load())
+                && plane.map(name -> isOn(name, operation)).orElse(true)
+                && ofLoad.operation().map(operation.name()::equals).orElse(true);
+        List<Operation> own = ofLoad.metric() == LoadMetric.THROUGHPUT
+                ? ended(from, until, isMeant)
+                : counting(from, until, isMeant);
         return own.isEmpty()
                         && ofLoad.metric() != LoadMetric.OPERATIONS
                         && ofLoad.metric() != LoadMetric.THROUGHPUT

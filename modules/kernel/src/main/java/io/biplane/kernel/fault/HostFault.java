@@ -101,7 +101,8 @@ public sealed interface HostFault {
     }
 
     /**
-     * The wall clock runs fast (positive) or slow, on top of its own drift. Several add up.
+     * The wall clock runs fast (positive) or slow, on top of its own drift. Several add up. When it
+     * ends, the clock is set right by what it has gained or lost meanwhile.
      *
      * @param ppm parts per million, less than a million either way
      */
