@@ -157,7 +157,7 @@ final class Search {
                 .findFirst()
                 .ifPresent(one -> {
                     throw failure("ran out: with seed " + one.seed()
-                            + " a checker gave up, " + one.detail() + "; see "
+                            + " a check is undecided, " + one.detail() + "; see "
                             + FailureText.replay(plan.test(), one.seed()));
                 });
     }

@@ -111,7 +111,7 @@ record SeedInvocation(
         String replay = FailureText.replay(plan.test(), seed, wanted.part());
         if (result.verdict() == SwarmRun.Verdict.RAN_OUT) {
             throw new AssertionFailedError(replay + "\nseed " + seed
-                    + ": a checker gave up, so nothing is decided: " + result.detail() + "; see "
+                    + ": a check is undecided: " + result.detail() + "; see "
                     + folder.resolve("report.html"));
         }
         if (!expected.isEmpty()) {

@@ -151,11 +151,11 @@ class SearchTest {
         assertThat(Launched.run(Undecided.class, folder).messages())
                 .singleElement()
                 .asString()
-                .contains("a checker gave up");
+                .contains("a check is undecided");
         assertThat(Launched.run(Undecided.class, folder, "biplane.seed", "1").messages())
                 .singleElement()
                 .asString()
-                .contains("a checker gave up");
+                .contains("a check is undecided");
     }
 
     /** Each release is run. */

@@ -114,12 +114,19 @@ final class ScenarioDraw {
     private Tree timeline() {
         List<Tree> steps = new ArrayList<>();
         for (int i = random.nextInt(STEPS_MAX + 1); i > 0; i--) {
-            Tree step = section(StepKeys.STEP, 0.2);
+            Tree step = step();
             step.keys().stream().filter(VerbKeys.words()::contains).forEach(words::addStep);
             step.at(StepKeys.ID.name()).ifPresent(id -> words.addStep(((Tree.Scalar) id).text()));
             steps.add(step);
         }
         return new Tree.Sequence(steps, NOWHERE);
+    }
+
+    /** Most states that are drawn never come about, and a scope needs a step that has fired. */
+    private Tree step() {
+        Tree step = section(StepKeys.STEP, 0.2);
+        boolean isAwaited = step.at(StepKeys.WHEN.name()).isPresent();
+        return isAwaited && Fuzzing.SCOPES.contains(wanted) ? step() : step;
     }
 
     private Tree expect() {

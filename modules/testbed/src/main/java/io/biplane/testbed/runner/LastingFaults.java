@@ -47,9 +47,8 @@ final class LastingFaults {
 
     /** A fault in force. */
     private record Lasting(Firing firing, Fault fault, Danger danger) {
-        /** Machines on which a process that ended itself would end itself again. */
-        List<String> endangered() {
-            return danger == Danger.NONE ? List.of() : firing.nodes();
+        boolean endangers(SimNode node) {
+            return danger != Danger.NONE && firing.nodes().contains(node.name());
         }
     }
 
@@ -117,7 +116,7 @@ final class LastingFaults {
             world.compareRows();
             endAll();
             selfEnded.bringBack(
-                    selfEnded.since(0, List.of()),
+                    selfEnded.since(0),
                     "everything is healed",
                     firing.progress(),
                     firing.progress()::complete);
@@ -208,28 +207,32 @@ final class LastingFaults {
 
     private void ended(String stepId) {
         Lasting ended = lasting.remove(stepId);
+        VerbExecutor.Progress progress = ended.firing().progress();
+        if (ended.danger() == Danger.NONE) {
+            progress.complete();
+            return;
+        }
         // Whoever ended itself meanwhile did so over this fault, or over another that lasts.
-        List<SimNode> back = ended.danger() == Danger.NONE
-                ? List.of()
-                : selfEnded.since(ended.fault().sinceNanos(), stillEndangered()).stream()
-                        .filter(node -> ended.danger() == Danger.CLOCKS
-                                || ended.endangered().contains(node.name()))
-                        .toList();
+        List<SimNode> due = selfEnded.since(ended.fault().sinceNanos()).stream()
+                .filter(node -> ended.danger() == Danger.CLOCKS || ended.endangers(node))
+                .toList();
         String why = "fault " + stepId + " is over";
         if (ended.danger() == Danger.DISKS) {
-            selfEnded.bringBackLate(
-                    ended.endangered(),
-                    machine -> stillEndangered().contains(machine),
-                    why,
-                    ended.firing().progress());
+            selfEnded.bringBackLate(ended.firing().nodes(), this::isKeptDown, why, progress);
         }
         selfEnded.bringBack(
-                back, why, ended.firing().progress(), ended.firing().progress()::complete);
+                selfEnded.release(due, this::isKeptDown), why, progress, progress::complete);
     }
 
-    private List<String> stillEndangered() {
+    /**
+     * Whether a process would end itself again over a fault that lasts. Of a disk that is only slow
+     * that is not known before.
+     */
+    private boolean isKeptDown(SimNode node) {
         return lasting.values().stream()
-                .flatMap(fault -> fault.endangered().stream())
-                .toList();
+                .filter(fault -> fault.endangers(node))
+                .anyMatch(fault -> fault.danger() == Danger.CLOCKS
+                        ? selfEnded.hasClockBeyondLimit(node)
+                        : !(fault.firing().step().verb() instanceof MachineFault.SlowDisk));
     }
 }

@@ -1,7 +1,9 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.SimNode;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -15,17 +17,44 @@ final class SelfEnded {
     private final World world;
     private final NodeVerbs nodes;
 
+    /** Their own fault is over, and another would end them again. */
+    private final List<SimNode> keptDown = new ArrayList<>();
+
     SelfEnded(World world, NodeVerbs nodes) {
         this.world = world;
         this.nodes = nodes;
     }
 
-    /** Those that ended at an instant or later, and are not on one of the machines to leave out. */
-    List<SimNode> since(long atNanos, List<String> leftOut) {
+    /** Those that ended at an instant or later. */
+    List<SimNode> since(long atNanos) {
         return world.clusters().nodes().stream()
                 .filter(node -> node.endedItselfSince(atNanos) && !node.isRunning())
-                .filter(node -> !leftOut.contains(node.name()))
                 .toList();
+    }
+
+    /**
+     * Who may come back now: of those whose fault has just ended, and of those that another fault
+     * has kept down before. The rest waits for the next time.
+     */
+    List<SimNode> release(List<SimNode> due, Predicate<SimNode> isKeptDown) {
+        List<SimNode> all = since(0).stream()
+                .filter(node -> due.contains(node) || keptDown.contains(node))
+                .toList();
+        keptDown.clear();
+        keptDown.addAll(all.stream().filter(isKeptDown).toList());
+        return all.stream().filter(node -> !keptDown.contains(node)).toList();
+    }
+
+    /** Whether its clock is too far from those of half of the others for a process to go on. */
+    boolean hasClockBeyondLimit(SimNode node) {
+        ClockLimits limits = world.scenario().environment().clocks().limits();
+        List<SimNode> all = world.clusters().of(node.name()).nodes();
+        long wallNanos = node.host().clock().wallNanos();
+        long far = all.stream()
+                .mapToLong(other -> Math.abs(other.host().clock().wallNanos() - wallNanos))
+                .filter(nanos -> nanos > limits.toleratedNanos())
+                .count();
+        return limits.endsProcess() && far > 0 && 2 * far >= all.size() - 1;
     }
 
     /**
@@ -33,17 +62,22 @@ final class SelfEnded {
      * when the disk hangs no more, or the pause is over. Who ends itself then is started again.
      *
      * @param machines on which a fault has just ended; only the processes that run now are meant
-     * @param isUnderAnother whether a machine has another such fault in force, whose end sees to it
+     * @param isKeptDown whether another fault would end a process again
      */
     void bringBackLate(
             List<String> machines,
-            Predicate<String> isUnderAnother,
+            Predicate<SimNode> isKeptDown,
             String why,
             VerbExecutor.Progress progress) {
         for (String machine : machines) {
             SimNode node = world.clusters().node(machine);
             node.onEndOverDisk(() -> {
-                if (!node.isRunning() && !isUnderAnother.test(machine)) {
+                if (node.isRunning()) {
+                    return;
+                }
+                if (isKeptDown.test(node)) {
+                    keptDown.add(node);
+                } else {
                     bringBack(List.of(node), why, progress, () -> {});
                 }
             });

@@ -100,7 +100,7 @@ final class VerbExecutor {
         this.world = world;
         this.waiting = waiting;
         this.targets = targets;
-        this.effects = new StepEffects(world.clusters(), targets::range);
+        this.effects = new StepEffects(world.clusters(), world.scenario().loads(), targets::range);
         this.guard = new BudgetGuard(world.scenario(), world.clusters(), targets::nameOf);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
@@ -198,15 +198,9 @@ final class VerbExecutor {
 
     private Optional<String> objection(Firing firing) {
         return guard.objection(
-                firing.step(), withoutClients(firing), firing.progress().atNanos());
-    }
-
-    private List<List<String>> withoutClients(Firing firing) {
-        List<String> clients = world.loads().hosts();
-        return firing.sides().stream()
-                .map(side ->
-                        side.stream().filter(host -> !clients.contains(host)).toList())
-                .toList();
+                firing.step(),
+                effects.withoutClients(firing.sides()),
+                firing.progress().atNanos());
     }
 
     /** The same with those who have the roles now; a drawn node is another when it has died. */
@@ -269,7 +263,7 @@ final class VerbExecutor {
             firing.progress().complete();
             return;
         }
-        effects.reasons(verb, withoutClients(firing))
+        effects.reasons(verb, firing.sides())
                 .forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
         lasting.overlapped(firing)
                 .forEach(other -> firing.missed(

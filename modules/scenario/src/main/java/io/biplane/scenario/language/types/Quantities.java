@@ -322,7 +322,11 @@ public final class Quantities {
         int digits = to - from < 0.01 ? 6 : 2;
         double steps = 100 * StrictMath.pow(10, digits);
         long drawn = random.between(Math.round(from * steps), Math.round(to * steps));
-        return BigDecimal.valueOf(drawn, digits).stripTrailingZeros().toPlainString() + "%";
+        // Nothing at all is another thing than very little: 'burst' needs a loss.
+        return BigDecimal.valueOf(Math.max(drawn, to > 0 ? 1 : 0), digits)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + "%";
     }
 
     private static String drawWhole(Double from, Double to, SimRandom random) throws BadValue {

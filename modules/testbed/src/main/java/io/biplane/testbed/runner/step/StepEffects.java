@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.step;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -10,6 +11,7 @@ import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -22,10 +24,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Says what a verb would do nothing to, as the clusters are now. */
 public final class StepEffects {
     private final SimClusters clusters;
+    private final List<LoadSpec> loads;
     private final Function<RangeRef, Optional<PlacedRange>> ranges;
 
     /**
@@ -33,8 +37,12 @@ public final class StepEffects {
      *
      * @param ranges finds the range a reference means
      */
-    public StepEffects(SimClusters clusters, Function<RangeRef, Optional<PlacedRange>> ranges) {
+    public StepEffects(
+            SimClusters clusters,
+            List<LoadSpec> loads,
+            Function<RangeRef, Optional<PlacedRange>> ranges) {
         this.clusters = clusters;
+        this.loads = List.copyOf(loads);
         this.ranges = ranges;
     }
 
@@ -91,13 +99,16 @@ public final class StepEffects {
      * Why a verb does nothing to some of its nodes now. Of nodes that a role or a group names, only
      * when none of a side is left: who says {@code all_nodes} means those there are.
      *
-     * @param names of the nodes that the verb's sides came down to
+     * @param sides the machines that the verb's sides came down to, of nodes and of clients
      */
-    public List<String> reasons(Verb verb, List<List<String>> names) {
+    public List<String> reasons(Verb verb, List<List<String>> sides) {
+        List<List<String>> names = withoutClients(sides);
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
         if (names.size() > 1 && names.stream().allMatch(List::isEmpty)) {
             reasons.add("no side has a node, and clients talk to nodes alone");
+        } else if (names.stream().filter(side -> !side.isEmpty()).count() == 1) {
+            reasons.addAll(strangers(sides, names));
         }
         Set<String> seen = new LinkedHashSet<>();
         for (int i = 0; i < names.size(); i++) {
@@ -121,6 +132,37 @@ public final class StepEffects {
             reasons.addAll(own);
         }
         return reasons;
+    }
+
+    /** The nodes of each side. */
+    public List<List<String>> withoutClients(List<List<String>> sides) {
+        return sides.stream()
+                .map(side ->
+                        side.stream().filter(host -> loadOn(host).isEmpty()).toList())
+                .toList();
+    }
+
+    private Optional<LoadSpec> loadOn(String host) {
+        return loads.stream()
+                .filter(load -> Loads.hostOf(load.name()).equals(host))
+                .findFirst();
+    }
+
+    /** Where one side has all the nodes: what is said if no other has clients of their cluster. */
+    private List<String> strangers(List<List<String>> sides, List<List<String>> nodes) {
+        List<SimCluster> faced =
+                nodes.stream().flatMap(List::stream).map(clusters::of).toList();
+        List<LoadSpec> facing = IntStream.range(0, sides.size())
+                .filter(side -> nodes.get(side).isEmpty())
+                .boxed()
+                .flatMap(side -> sides.get(side).stream())
+                .flatMap(host -> loadOn(host).stream())
+                .toList();
+        return facing.stream().anyMatch(load -> faced.contains(clusters.of(load.virtualCluster())))
+                ? List.of()
+                : facing.stream()
+                        .map(load -> "the clients of " + load.name() + " talk to another cluster")
+                        .toList();
     }
 
     /** Why a fault is none, whomever it befalls. */
