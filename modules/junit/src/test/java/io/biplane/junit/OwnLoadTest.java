@@ -309,7 +309,7 @@ class OwnLoadTest {
                 "'50' is not a rate with its unit",
                 "@Clients and @Scenario(\"undecided.yaml\") contradict: name the class in the file",
                 "Fails(fine): the checker threw ",
-                "nothing is decided: Undecided(fine): nobody bought anything")) {
+                "a check is undecided: Undecided(fine): nobody bought anything")) {
             assertThat(messages).anyMatch(message -> message.contains(told), told);
         }
     }
