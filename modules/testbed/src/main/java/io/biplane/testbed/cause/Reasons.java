@@ -405,7 +405,7 @@ public final class Reasons {
                 .or(() -> troubles.loss(host, step.fromNanos(), step.untilNanos()))
                 .ifPresentOrElse(
                         lost -> chain.addAll(lostBetween(lost, host)),
-                        () -> troubles.step(host, step.fromNanos(), step.untilNanos())
+                        () -> troubles.step(step.host(), host, step.fromNanos(), step.untilNanos())
                                 .ifPresent(chain::add));
         return chain;
     }

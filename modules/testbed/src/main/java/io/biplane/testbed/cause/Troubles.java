@@ -241,7 +241,7 @@ public record Troubles(
     }
 
     private long sentAgainAtNanos(Losses.Stretch lost) {
-        long over = naming(lost.to())
+        long over = Stream.concat(naming(lost.to()), ofClients(lost.from(), lost.to()))
                 .filter(step -> isInForce(step, lost.fromNanos(), lost.fromNanos()))
                 .mapToLong(step -> step.endNanos(Long.MAX_VALUE / 4))
                 .reduce(lost.untilNanos(), Math::max);
@@ -287,6 +287,11 @@ public record Troubles(
 
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
+        long at = cause.atNanos();
+        Optional<FaultWindow> own = latest(ofClients(lost.from(), lost.to()), at, at);
+        if (own.isPresent()) {
+            return List.of(cause, cause(own.get()));
+        }
         List<Cause> chain = withStep(cause, host);
         return chain.size() > 1
                 ? chain
@@ -338,21 +343,48 @@ public record Troubles(
                 .map(Troubles::cause);
     }
 
-    /** The last step in force in a stretch that names a machine. */
-    Optional<Cause> step(String host, long from, long until) {
-        return last(host, from, until, any -> true);
-    }
-
-    private Optional<Cause> last(String host, long from, long until, Predicate<Subject> subject) {
-        return naming(host)
-                .filter(step ->
-                        subject.test(step.action().subject()) && isInForce(step, from, until))
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+    /** The last step in force in a stretch that names a machine, or the way to it. */
+    Optional<Cause> step(String asking, String host, long from, long until) {
+        return latest(Stream.concat(naming(host), ofClients(asking, host)), from, until)
                 .map(Troubles::cause);
     }
 
+    private Optional<Cause> last(String host, long from, long until, Predicate<Subject> subject) {
+        return latest(
+                        naming(host).filter(step -> subject.test(step.action().subject())),
+                        from,
+                        until)
+                .map(Troubles::cause);
+    }
+
+    private static Optional<FaultWindow> latest(Stream<FaultWindow> among, long from, long until) {
+        return among.filter(step -> isInForce(step, from, until))
+                .max(Comparator.comparingLong(FaultWindow::fromNanos));
+    }
+
+    /** What only lies between clients and a node does nothing to that node. */
     private Stream<FaultWindow> naming(String host) {
-        return steps.stream().filter(step -> words(step.label()).contains(host));
+        return steps.stream()
+                .filter(step -> words(step.label()).contains(host))
+                .filter(step -> Loads.isOfClients(host) || !isOfClientsAlone(step));
+    }
+
+    /** The steps that only lie between clients and nodes, and between these two among them. */
+    private Stream<FaultWindow> ofClients(String one, String other) {
+        return steps.stream()
+                .filter(step -> Loads.isOfClients(one) || Loads.isOfClients(other))
+                .filter(step -> words(step.label()).containsAll(List.of(one, other)))
+                .filter(Troubles::isOfClientsAlone);
+    }
+
+    /** A label has the sides behind its verb: {@code slow_network clients-kv | n1,n2 by 5ms}. */
+    private static boolean isOfClientsAlone(FaultWindow step) {
+        String[] sides = step.label().substring(step.label().indexOf(' ') + 1).split(" [|>] ");
+        return step.action().subject() == Subject.LINK
+                && sides.length == 2
+                && Arrays.stream(sides)
+                        .map(side -> side.split(" ")[0].split(","))
+                        .anyMatch(hosts -> Arrays.stream(hosts).allMatch(Loads::isOfClients));
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class Loads {
+    private static final String CLIENTS = "clients-";
     /** Host of a cluster's load balancer; the cluster's name is before it where it has one. */
     private static final String BALANCER = "lb";
     /** Cores of machines outside the cluster: enough never to matter. */
@@ -170,7 +171,12 @@ public final class Loads {
 
     /** Host of a load's clients. */
     public static String hostOf(String load) {
-        return "clients-" + load;
+        return CLIENTS + load;
+    }
+
+    /** Whether a name is one that {@link #hostOf} gives. */
+    public static boolean isOfClients(String host) {
+        return host.startsWith(CLIENTS);
     }
 
     /**
