@@ -288,7 +288,10 @@ public record Troubles(
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
         long at = cause.atNanos();
-        Optional<FaultWindow> own = latest(ofClients(lost.from(), lost.to()), at, at);
+        Stream<FaultWindow> ofHost =
+                naming(host).filter(step -> step.action().subject() == Subject.LINK);
+        Optional<FaultWindow> own =
+                latest(Stream.concat(ofHost, ofClients(lost.from(), lost.to())), at, at);
         if (own.isPresent()) {
             return List.of(cause, cause(own.get()));
         }
