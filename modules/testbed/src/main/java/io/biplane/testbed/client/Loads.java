@@ -179,6 +179,11 @@ public final class Loads {
         return host.startsWith(CLIENTS);
     }
 
+    /** The load whose clients run on a host that {@link #isOfClients}. */
+    public static String loadOf(String host) {
+        return host.substring(CLIENTS.length());
+    }
+
     /**
      * Makes the load's tables and first rows; drives the simulation.
      *

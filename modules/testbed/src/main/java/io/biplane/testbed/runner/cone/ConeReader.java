@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceNames;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.OperationPath;
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
  * {@link #isOver}.
  */
 public final class ConeReader implements RunObserver, CauseListener {
-    private static final String CLIENTS = "clients-";
     private static final String CLIENT = "/user/client-";
 
     private final Cone cone;
@@ -123,11 +123,11 @@ public final class ConeReader implements RunObserver, CauseListener {
 
     /** A client by its name, others by their paths. */
     private static String actor(TraceEvent.Delivery delivery) {
-        if (!delivery.host().startsWith(CLIENTS) || !delivery.actor().startsWith(CLIENT)) {
+        if (!Loads.isOfClients(delivery.host()) || !delivery.actor().startsWith(CLIENT)) {
             return delivery.actor();
         }
         String number = delivery.actor().substring(CLIENT.length()).replaceFirst("/.*", "");
-        return delivery.host().substring(CLIENTS.length()) + "-" + number;
+        return Loads.loadOf(delivery.host()) + "-" + number;
     }
 
     @Override
@@ -200,11 +200,11 @@ public final class ConeReader implements RunObserver, CauseListener {
 
     /** The lane in which a machine does something because of {@code cause}. */
     String lane(String host, int cause) {
-        if (!host.startsWith(CLIENTS)) {
+        if (!Loads.isOfClients(host)) {
             return host;
         }
         // Whoever made the client begin did so before the picture.
-        String load = host.substring(CLIENTS.length()) + "-";
+        String load = Loads.loadOf(host) + "-";
         return actor(cause)
                 .or(() -> cone.ends().operations().stream()
                         .map(each -> each.operation().client())
