@@ -125,7 +125,7 @@ final class Connections {
     void close(Peer process, Peer peer) {
         if (process.isConnectedTo(peer)) {
             boolean isForgotten =
-                    network.link(process.endpoint(), peer.endpoint()).tcp().isForgotten();
+                    network.link(process.endpoint(), peer.endpoint()).isForgotten();
             forget(process, peer);
             process.peerLost(new PeerLost(peer.hostName(), "", true));
             if (!isForgotten) {
@@ -137,7 +137,7 @@ final class Connections {
     /** The connection is over for {@code process}, and what it has not got across is lost. */
     void forget(Peer process, Peer peer) {
         process.disconnect(peer);
-        network.link(process.endpoint(), peer.endpoint()).tcp().reset();
+        network.link(process.endpoint(), peer.endpoint()).reset();
     }
 
     /** A process died while its machine stays up: every peer it spoke with gets a reset. */
@@ -159,7 +159,7 @@ final class Connections {
     private void resetAll(Endpoint endpoint) {
         network.forEachLink(link -> {
             if (link.from() == endpoint) {
-                link.tcp().reset(); // what others sent there stays with them
+                link.reset(); // what others sent there stays with them
             }
             if (link.from() == endpoint || link.to() == endpoint) {
                 link.reconnect();
@@ -171,7 +171,7 @@ final class Connections {
     void letGo(TreeSet<String> left, TreeSet<String> right) {
         network.forEachLink(link -> {
             if (link.isAcross(left, right)) {
-                link.tcp().letGo();
+                link.letGo();
             }
         });
     }
@@ -182,7 +182,7 @@ final class Connections {
         network.loop().trace().fault(network.loop().nowNanos(), "", "network.forget", groups);
         network.forEachLink(link -> {
             if (link.isAcross(left, right)) {
-                link.tcp().forget();
+                link.forget();
             }
         });
     }

@@ -10,6 +10,7 @@ public final class Endpoint {
     private final String zone;
     private Peer process;
     private boolean powered = true;
+    private boolean hasConnectionPerSession;
 
     Endpoint(int index, String name, String region, String zone) {
         this.index = index;
@@ -51,6 +52,20 @@ public final class Endpoint {
     /** No process listens any more; senders are refused while the machine is powered. */
     public void detach() {
         process = null;
+    }
+
+    /**
+     * Its processes have a connection for each session, as a driver has, and not one for each peer.
+     * Each message between it and a service is the first of a new connection, and what goes to one
+     * actor shares one: what one connection has lost holds up no other. To be said before anything
+     * is sent.
+     */
+    public void connectPerSession() {
+        hasConnectionPerSession = true;
+    }
+
+    boolean hasConnectionPerSession() {
+        return hasConnectionPerSession;
     }
 
     /** Whether the machine answers at all. */

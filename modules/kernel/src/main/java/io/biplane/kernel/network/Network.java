@@ -6,7 +6,6 @@ import io.biplane.base.random.Latency;
 import io.biplane.base.random.Streams;
 import io.biplane.kernel.host.StreamMessage;
 import io.biplane.kernel.loop.EventLoop;
-import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.wire.ActorAddress;
 import io.biplane.kernel.wire.WireCodecs;
 
@@ -173,10 +172,7 @@ public final class Network {
         }
         Link link = links[from.index()][to.index()];
         if (link == null) {
-            String stream = "network." + from.name() + "-" + to.name();
-            TcpSender tcp = new TcpSender(
-                    this, from, to, streams.stream("tcp." + from.name() + "-" + to.name()));
-            link = new Link(from, to, topology.between(from, to), streams.stream(stream), tcp);
+            link = new Link(this, from, to, topology.between(from, to), streams);
             links[from.index()][to.index()] = link;
         }
         return link;
@@ -192,6 +188,26 @@ public final class Network {
     /** Loses packets of links. */
     public ActiveRule lose(String name, Rule.Loss loss) {
         return rules.lose(name, loss);
+    }
+
+    /**
+     * Lets so many bytes a second pass each of some links; the rest waits with its sender, and
+     * leaves at once when the rule ends.
+     *
+     * @param isNarrow whether it is about the link from a sender to a receiver, by name
+     * @param bytesPerSecond above 0
+     */
+    public ActiveRule throttle(
+            String name, BiPredicate<String, String> isNarrow, long bytesPerSecond) {
+        return rules.throttle(
+                name, new Bottleneck(loop, isNarrow, bytesPerSecond, this::passedBottleneck));
+    }
+
+    private void passedBottleneck(Bottleneck passed, Packet packet) {
+        Link link = link(packet.from.endpoint(), packet.to);
+        if (!rules.queue(link, packet, Optional.of(passed))) {
+            depart(link, packet);
+        }
     }
 
     /** The rules in force, in the order they are asked. */
@@ -393,12 +409,19 @@ public final class Network {
     private void sendFrom(Endpoint from, Packet packet) {
         Link link = link(from, packet.to);
         counters.sent(packet.bytes());
+        // A reset waits behind nothing.
+        if (packet instanceof Packet.Lost || !rules.queue(link, packet, Optional.empty())) {
+            depart(link, packet);
+        }
+    }
+
+    private void depart(Link link, Packet packet) {
         if (!rules.hasJudges()) {
-            pass(from, link, packet, TcpSender.Passage.FREE);
+            pass(link, packet, TcpSender.Passage.FREE);
             return;
         }
         PacketView view = new PacketView(
-                from.name(),
+                link.from().name(),
                 packet.to.name(),
                 packet.service(),
                 packet.message(),
@@ -411,33 +434,35 @@ public final class Network {
         TcpSender.Passage passage =
                 new TcpSender.Passage(judgement.delayNanos(), inOrder, judgement.reason());
         if (isStream && (judgement.isDrop() || judgement.isCorrupt())) {
-            link.tcp().send(packet, passage, true);
+            link.tcp(packet).send(packet, passage, true);
             return;
         }
         if (judgement.isDrop()) {
-            lost(from, packet, judgement.reason());
+            link.lost(packet, judgement.reason());
             return;
         }
         Packet travelling = judgement.isCorrupt() ? new Packet.Damaged(packet) : packet;
-        pass(from, link, travelling, passage);
+        pass(link, travelling, passage);
         for (int copy = 0; !isStream && copy < judgement.copies(); copy++) {
-            pass(from, link, travelling.copy(travelling.message()), passage);
+            pass(link, travelling.copy(travelling.message()), passage);
         }
     }
 
     /** Lets a message travel, by TCP where packets may be lost. */
-    private void pass(Endpoint from, Link link, Packet packet, TcpSender.Passage passage) {
-        if (link.tcp().isClear() && isWhole(from, packet.to)) {
-            schedule(from, packet, passage, arrival(link, packet.bytes(), passage.extraNanos()));
+    private void pass(Link link, Packet packet, TcpSender.Passage passage) {
+        TcpSender tcp = link.tcp(packet);
+        if (tcp.isClear() && isWhole(link.from(), packet.to)) {
+            link.schedule(packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else if (!(packet instanceof Packet.Lost)) {
-            link.tcp().send(packet, passage, false);
-        } else if (loss(from, packet.to) < 1) {
-            schedule(from, packet, passage, arrival(link, packet.bytes(), passage.extraNanos()));
+            tcp.send(packet, passage, false);
+        } else if (loss(link.from(), packet.to) < 1) {
+            link.schedule(packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else {
             // Nobody sends a reset again: it answers what is.
-            lost(from, packet, reason(from, packet.to));
+            link.lost(packet, reason(link.from(), packet.to));
         }
     }
+
     /** Whether no packet gets lost on the way, nor an answer on the way back. */
     private boolean isWhole(Endpoint from, Endpoint to) {
         return !mayLose && !rules.hasLosses() && to.isPowered()
@@ -456,40 +481,6 @@ public final class Network {
     /** What loses most packets from one machine to another, for the trace. */
     String reason(Endpoint from, Endpoint to) {
         return rules.reason(from.name(), to.name());
-    }
-
-    /** A message, or what is left of it, is sent; draws when that arrives. */
-    long arrival(Link link, int bytes, long extraNanos) {
-        return link.arrival(loop.nowNanos(), bytes, extraNanos);
-    }
-
-    /** All of a message is on its way. */
-    void schedule(Endpoint from, Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
-        Link link = link(from, packet.to);
-        long arrival = passage.inOrder() ? link.inOrder(arrivesAtNanos) : arrivesAtNanos;
-        long cause = loop.causes().now();
-        trace(from, packet, "pass", arrival, link.traceWord());
-        loop.at(arrival, packet);
-        loop.causes().now(cause);
-    }
-
-    /** A message did not get through as it was sent; TCP may send it again. */
-    void lost(Endpoint from, Packet packet, String reason) {
-        counters.dropped();
-        long never = TraceEvent.PacketVerdict.NEVER;
-        trace(from, packet, reason, never, ~link(from, packet.to).traceWord());
-    }
-
-    private void trace(Endpoint from, Packet packet, String verdict, long arrival, long linkWord) {
-        loop.trace()
-                .packet(
-                        loop.nowNanos(),
-                        from.name(),
-                        packet.to.name(),
-                        packet.message(),
-                        verdict,
-                        arrival,
-                        linkWord);
     }
 
     /** Lets every endpoint be seen, in the order they were plugged in. */

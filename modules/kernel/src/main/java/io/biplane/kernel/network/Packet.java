@@ -51,6 +51,11 @@ public abstract class Packet extends SimEvent {
         return "";
     }
 
+    /** Its connection on a link with one for each session; empty when it is of the process. */
+    Optional<TcpSender> ownConnection(Link link) {
+        return Optional.empty();
+    }
+
     /** The same packet once more, with another message in it. */
     abstract Packet copy(Object message);
 
@@ -86,6 +91,11 @@ public abstract class Packet extends SimEvent {
         @Override
         void destination(WireWriter out) {
             out.service(service);
+        }
+
+        @Override
+        Optional<TcpSender> ownConnection(Link link) {
+            return Optional.of(link.dial());
         }
 
         @Override
@@ -147,6 +157,11 @@ public abstract class Packet extends SimEvent {
         @Override
         void destination(WireWriter out) {
             out.actor(receiver.path());
+        }
+
+        @Override
+        Optional<TcpSender> ownConnection(Link link) {
+            return Optional.of(link.session(receiver));
         }
 
         @Override
@@ -248,6 +263,11 @@ public abstract class Packet extends SimEvent {
         @Override
         String service() {
             return packet.service();
+        }
+
+        @Override
+        Optional<TcpSender> ownConnection(Link link) {
+            return packet.ownConnection(link);
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.biplane.kernel.queue.SimEvent;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** The rules of a network that are in force, in the order they were added. */
@@ -16,22 +17,46 @@ final class Rules {
 
     private final List<ActiveRule> losses = new ArrayList<>();
 
+    private final List<Bottleneck> bottlenecks = new ArrayList<>();
+
     Rules(EventLoop loop) {
         this.loop = loop;
     }
 
     ActiveRule add(String name, Rule rule) {
-        return begin(name, rule, Rule.Loss.NONE, judges);
+        ActiveRule active = begin(name, rule, Rule.Loss.NONE);
+        judges.add(active);
+        return active;
     }
 
     ActiveRule lose(String name, Rule.Loss loss) {
-        return begin(name, packet -> PacketVerdict.PASS, loss, losses);
+        ActiveRule active = begin(name, packet -> PacketVerdict.PASS, loss);
+        losses.add(active);
+        return active;
     }
 
-    private ActiveRule begin(String name, Rule rule, Rule.Loss loss, List<ActiveRule> ofItsKind) {
+    ActiveRule throttle(String name, Bottleneck bottleneck) {
+        bottlenecks.add(bottleneck);
+        return begin(name, packet -> PacketVerdict.PASS, Rule.Loss.NONE).onEnd(() -> {
+            bottleneck.widen();
+            bottlenecks.remove(bottleneck);
+        });
+    }
+
+    /** Puts a packet in line at the next bottleneck of its link; false when there is none. */
+    boolean queue(Link link, Packet packet, Optional<Bottleneck> passed) {
+        int first = passed.isEmpty() ? 0 : bottlenecks.indexOf(passed.get()) + 1;
+        for (int i = first; i < bottlenecks.size(); i++) {
+            if (bottlenecks.get(i).takes(link, packet)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private ActiveRule begin(String name, Rule rule, Rule.Loss loss) {
         ActiveRule active = new ActiveRule(this, loop, name, rule, loss);
         inForce.add(active);
-        ofItsKind.add(active);
         loop.trace().fault(loop.nowNanos(), "", "network.rule", name);
         return active;
     }

@@ -1,12 +1,13 @@
 package io.biplane.kernel.network;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.queue.SimEvent;
 
 import java.util.ArrayDeque;
 
 /**
- * The sending end of the connection over one directed link: keeps the messages that have not been
+ * The sending end of a connection over one directed link: keeps the messages that have not been
  * acknowledged, sends their lost segments again, and hands messages over in the order they were
  * sent, so that a lost one holds up those behind it.
  *
@@ -29,6 +30,16 @@ final class TcpSender extends SimEvent {
     private static final long RTO_MAX_NANOS = 120_000_000_000L;
     /** Timeout of a connection's first packet. Source: Linux, {@code TCP_TIMEOUT_INIT}. */
     private static final long CONNECT_RTO_NANOS = 1_000_000_000L;
+
+    /** Whose connection it is. */
+    enum Of {
+        /** All that two processes tell each other. */
+        PROCESS,
+        /** One of several, which hold each other up in nothing. */
+        SESSION,
+        /** The same while it is being made. */
+        DIAL
+    }
 
     /** What the sender knows of the segments under way. */
     private enum State {
@@ -70,6 +81,8 @@ final class TcpSender extends SimEvent {
     }
 
     private final Network network;
+    private final Link link;
+    private final Of of;
     private final Endpoint from;
     private final Endpoint to;
     private final SimRandom random;
@@ -82,11 +95,13 @@ final class TcpSender extends SimEvent {
     /** Timeouts since something was acknowledged; above 0 the window is shut. */
     private int timeouts;
 
-    /** The sender of a link that has lost nothing yet. */
-    TcpSender(Network network, Endpoint from, Endpoint to, SimRandom random) {
+    /** One that has lost nothing yet. */
+    TcpSender(Network network, Link link, Of of, SimRandom random) {
         this.network = network;
-        this.from = from;
-        this.to = to;
+        this.link = link;
+        this.of = of;
+        this.from = link.from();
+        this.to = link.to();
         this.random = random;
     }
 
@@ -128,7 +143,7 @@ final class TcpSender extends SimEvent {
         boolean isHeard = !waits && !isLost && transmit(sent, sent.missing);
         if (sent.missing > 0) {
             String reason = isLost ? passage.reason() : network.reason(from, to);
-            network.lost(from, packet, reason);
+            link.lost(packet, reason);
         }
         handOver();
         if (isHeard) {
@@ -161,8 +176,7 @@ final class TcpSender extends SimEvent {
         if (sent.missing > 0 && arrived > 0) {
             sent.missing -= arrived;
             int bytes = Math.min(sent.packet.bytes(), segments * SEGMENT_BYTES);
-            sent.arrivesAtNanos =
-                    network.arrival(network.link(from, to), bytes, sent.passage.extraNanos());
+            sent.arrivesAtNanos = link.arrival(bytes, sent.passage.extraNanos());
         }
         return isHeard;
     }
@@ -179,7 +193,7 @@ final class TcpSender extends SimEvent {
             }
             if (!sent.isHandedOver) {
                 sent.isHandedOver = true;
-                network.schedule(from, sent.packet, sent.passage, sent.arrivesAtNanos);
+                link.schedule(sent.packet, sent.passage, sent.arrivesAtNanos);
             }
         }
     }
@@ -211,8 +225,7 @@ final class TcpSender extends SimEvent {
                 ? CONNECT_RTO_NANOS
                 : roundTripNanos + network.rtoMinNanos();
         long waitNanos = Math.min(firstNanos << Math.min(timeouts, 20), RTO_MAX_NANOS);
-        long breaksAtNanos =
-                oldest.sinceNanos + network.connections().patienceNanos(oldest.packet.from, to);
+        long breaksAtNanos = oldest.sinceNanos + patienceNanos(oldest);
         network.loop().at(Math.min(nowNanos + waitNanos, breaksAtNanos), this);
     }
 
@@ -221,8 +234,23 @@ final class TcpSender extends SimEvent {
         return sender.contact(to).isEmpty();
     }
 
+    /** Whether its silence says that the other process cannot be reached at all. */
+    private boolean isOfAll(Sent oldest) {
+        return switch (of) {
+            case PROCESS -> true;
+            case SESSION -> !isForgotten;
+            case DIAL -> isConnecting(oldest.packet.from);
+        };
+    }
+
+    private long patienceNanos(Sent oldest) {
+        return of == Of.DIAL
+                ? ConnectionTimeouts.LINUX.connectNanos()
+                : network.connections().patienceNanos(oldest.packet.from, to);
+    }
+
     private long delayNanos() {
-        return network.link(from, to).spec().latency().meanNanos();
+        return link.spec().latency().meanNanos();
     }
 
     @Override
@@ -230,9 +258,10 @@ final class TcpSender extends SimEvent {
         Sent oldest = unacknowledged.peek();
         if (state == State.GAP) {
             sendMissing();
-        } else if (network.loop().nowNanos() - oldest.sinceNanos
-                >= network.connections().patienceNanos(oldest.packet.from, to)) {
-            network.connections().timedOut(oldest.packet.from, to);
+        } else if (network.loop().nowNanos() - oldest.sinceNanos >= patienceNanos(oldest)) {
+            if (isOfAll(oldest)) {
+                network.connections().timedOut(oldest.packet.from, to);
+            }
             reset();
         } else {
             timeouts++;

@@ -15,8 +15,8 @@
  * <p>A message is lost when its connection breaks, and when a rule below TCP says so; of a byte
  * stream ({@link io.biplane.kernel.host.StreamMessage}) nothing is lost before that.
  *
- * <p>Left out: congestion, name resolution, several connections between two processes. What is on
- * its way when a partition begins still arrives.
+ * <p>Left out: congestion, name resolution, several connections between two nodes. What is on its
+ * way when a partition begins still arrives.
  *
  * <p>Sources: rules after tokio-rs/turmoil's {@code rule.rs}; connection resets as in TCP (RFC 9293
  * §3.5).

@@ -125,6 +125,74 @@ class TcpTest {
         assertThat(told).containsExactly("n1@12000", "n2@12505");
     }
 
+    @Test
+    void when_theSenderHasAConnectionPerSession_then_whatOneHasLostHoldsUpNoOther() {
+        simulation.network().endpoint("n1").connectPerSession();
+        cut(999, 2_500);
+        sendAt(1_000, "lost");
+        sendAt(2_600, "of another");
+        simulation.runUntil(5 * SECONDS);
+        assertThat(arrived).containsExactly("of another", "lost");
+        assertThat(atMillis).containsExactly(2_605L, 4_155L);
+    }
+
+    @Test
+    void when_aFirewallForgetsSessions_then_aNewConnectionPasses() {
+        simulation.network().endpoint("n1").connectPerSession();
+        simulation.at(
+                1_000 * MS,
+                () -> simulation.network().forgetConnections(List.of("n1"), List.of("n2")));
+        sendAt(2_000, "new");
+        simulation.runUntil(3 * SECONDS);
+        assertThat(atMillis).containsExactly(2_005L);
+    }
+
+    /** A message without a codec counts 256 bytes, and takes a second there. */
+    private void throttle(long fromMs, long untilMs) {
+        simulation.at(
+                fromMs * MS,
+                () -> simulation
+                        .network()
+                        .throttle("narrow", (from, to) -> from.equals("n1"), 256)
+                        .until(untilMs * MS));
+    }
+
+    /** All at 1.1 s. */
+    private List<String> sendAtOnce(int count) {
+        List<String> texts = IntStream.range(0, count).mapToObj(i -> "m" + i).toList();
+        texts.forEach(text -> sendAt(1_100, text));
+        return texts;
+    }
+
+    @Test
+    void when_aNarrowLinkIsWideAgain_then_whatWaitedLeavesAtOnceAndInOrder() {
+        throttle(1_000, 3_500);
+        List<String> sent = sendAtOnce(6);
+        simulation.runUntil(10 * SECONDS);
+        assertThat(arrived).isEqualTo(sent);
+        assertThat(atMillis).containsExactly(2_105L, 3_105L, 3_505L, 3_505L, 3_505L, 3_505L);
+    }
+
+    @Test
+    void when_oneOfTwoBottlenecksEnds_then_theOtherKeepsTheOrder() {
+        throttle(1_000, 2_500);
+        throttle(1_000, 5_000);
+        List<String> sent = sendAtOnce(6);
+        simulation.runUntil(10 * SECONDS);
+        assertThat(arrived).isEqualTo(sent);
+        assertThat(atMillis).containsExactly(3_105L, 4_105L, 5_005L, 5_005L, 5_005L, 5_005L);
+    }
+
+    @Test
+    void when_aProcessDies_then_whatWaitedAtItsBottleneckNeverLeaves() {
+        throttle(1_000, 5_000);
+        List<String> sent = sendAtOnce(6);
+        simulation.at(2_500 * MS, n1::kill);
+        simulation.runUntil(10 * SECONDS);
+        assertThat(arrived).containsExactly(sent.get(0));
+        assertThat(told).containsExactly("n2@2505");
+    }
+
     /** Cuts n1 from n2 for packets sent from one instant up to another. */
     private void cut(long fromMs, long untilMs) {
         simulation.at(

@@ -29,7 +29,10 @@ import java.util.Optional;
  * by the attempt they belong to.
  */
 final class Connection {
-    /** How long a connect may take. Source: our choice, HAProxy's usual {@code timeout connect}. */
+    /**
+     * How long each round trip of a connect may take. Source: our choice, HAProxy's usual
+     * {@code timeout connect}.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ActorContext<SqlClient.Command> context;
@@ -40,6 +43,11 @@ final class Connection {
     private final ActorRef<LoadBalancer.Picked> picks;
     private final State state = new State();
     private final ReconnectPause pause;
+    /**
+     * When the round trip runs out that follows a greeting; 0 outside one. The timer is set anew
+     * only when it fires, which spares each round trip an event.
+     */
+    private long patientUntilNanos;
 
     /** What happens to a connection; the client hands it on. */
     sealed interface Signal extends SqlClient.Command {}
@@ -126,6 +134,7 @@ final class Connection {
         state.relay.ifPresent(context::stop);
         state.relay = Optional.empty();
         state.attempt++;
+        patientUntilNanos = 0;
         preparedBySql.clear();
         timers.cancel("connect");
     }
@@ -158,15 +167,25 @@ final class Connection {
         if (signal instanceof Picked picked && picked.attempt() == state.attempt) {
             return onPicked(picked);
         } else if (signal instanceof Greeted greeted && greeted.attempt() == state.attempt) {
+            patientUntilNanos = services.monotonicNanos() + CONNECT_TIMEOUT.toNanos();
             greet(config.greetings().indexOf(greeted.step()) + 1);
         } else if (signal instanceof Answered answered && answered.attempt() == state.attempt) {
             return onAnswered(answered);
         } else if (signal instanceof Again again
                 && again.attempt() == state.attempt
                 && !isReady()) {
-            open(again.avoid());
+            onAgain(again);
         }
         return Optional.empty();
+    }
+
+    private void onAgain(Again again) {
+        long leftNanos = patientUntilNanos - services.monotonicNanos();
+        if (leftNanos > 0) {
+            timers.startSingleTimer("connect", again, Duration.ofNanos(leftNanos));
+        } else {
+            open(again.avoid());
+        }
     }
 
     private Optional<String> onPicked(Picked picked) {
@@ -215,6 +234,7 @@ final class Connection {
     }
 
     private Optional<String> onAnswered(Answered answered) {
+        patientUntilNanos = 0;
         if (answered.reply() instanceof ConnectProtocol.Connected connected) {
             timers.cancel("connect");
             pause.reset();

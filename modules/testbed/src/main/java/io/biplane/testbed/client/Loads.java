@@ -139,6 +139,7 @@ public final class Loads {
 
     private Host addHost(String name) {
         Host added = simulation.addHost(name, HostSpec.defaults().cores(OUTSIDE_CORES));
+        simulation.network().endpoint(name).connectPerSession();
         for (Host host : simulation.hosts()) {
             if (!host.name().equals(name)) {
                 simulation.network().link(name, host.name(), Optional.of(link));

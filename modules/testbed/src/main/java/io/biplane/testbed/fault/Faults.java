@@ -179,13 +179,7 @@ public final class Faults {
             }));
         }
         if (impairment.bytesPerSecond() > 0) {
-            Bottleneck bottleneck = new Bottleneck(impairment.bytesPerSecond());
-            rules.add(network()
-                    .add(
-                            name,
-                            packet -> isAcross.test(packet.from(), packet.to())
-                                    ? bottleneck.pass(packet)
-                                    : PacketVerdict.PASS));
+            rules.add(network().throttle(name, isAcross, impairment.bytesPerSecond()));
         }
         Latency extra = impairment.extra();
         if (!extra.isZero() || rules.isEmpty()) {
