@@ -5,14 +5,12 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.shrink.Cuts;
 
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -67,20 +65,17 @@ final class DrawnNodes {
                 .findFirst();
     }
 
-    /** The nodes of each side, as the step's label has them; none when it hit nobody. */
+    /** The nodes of each side, without clients; none when it hit nobody. */
     private static List<List<String>> sides(TimelineStep step, Baseline baseline) {
         return baseline.judged().fired().stream()
                 .filter(window -> window.step().equals(step.id()))
-                .map(FaultWindow::label)
-                .filter(label -> NODE.matcher(label).find())
-                .flatMap(label ->
-                        Pattern.compile(" [|>] ").splitAsStream(label.replaceFirst(", .*", "")))
-                .map(side ->
-                        NODE.matcher(side).results().map(MatchResult::group).toList())
+                .filter(window -> !window.machines().isEmpty())
+                .flatMap(window -> window.sides().stream())
+                .map(side -> side.stream().filter(NODE.asMatchPredicate()).toList())
                 .toList();
     }
 
-    /** The step as it is when its label does not tell drawn nodes from others. */
+    /** The step as it is when its sides do not tell drawn nodes from others. */
     private static Tree named(Tree step, Baseline baseline) {
         Optional<TimelineStep> draws = drawing(step, baseline);
         if (draws.isEmpty()) {
@@ -90,7 +85,9 @@ final class DrawnNodes {
         List<List<String>> hit = sides(draws.get(), baseline);
         List<List<String>> drawn = new ArrayList<>();
         for (int side = 0; side < Math.min(targets.size(), hit.size()); side++) {
-            List<Target> own = targets.get(side);
+            List<Target> own = targets.get(side).stream()
+                    .filter(target -> !(target instanceof Target.Clients))
+                    .toList();
             List<String> nodes = hit.get(side);
             for (int i = 0; i < own.size(); i++) {
                 if (!DRAWN.matcher(own.get(i).toString()).matches()) {

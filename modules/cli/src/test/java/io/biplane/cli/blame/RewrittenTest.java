@@ -44,6 +44,7 @@ class RewrittenTest {
                 step,
                 new FaultWindow.Action("pause", true, true, FaultWindow.Subject.PROCESSOR),
                 step,
+                List.of(),
                 true,
                 atNanos,
                 OptionalLong.empty());

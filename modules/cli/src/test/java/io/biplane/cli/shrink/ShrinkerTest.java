@@ -32,6 +32,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 
 /** With an engine that fails when certain things are in a scenario, those alone are left. */
 class ShrinkerTest {
@@ -185,20 +186,25 @@ class ShrinkerTest {
     void when_thereIsNoTimeLeft_then_theNodesThatWereHitAreNamed() throws Exception {
         String drawn = """
                 scenario: left to chance
-                clusters: { east: { nodes: 5 } }
+                clusters: { east: { nodes: 5, spare_nodes: 1 } }
+                load: { kv: { workload: kv } }
                 timeline:
                   - { at: 1s, id: still, pause: any_node, for: 1s }
                   - { at: 3s, id: apart, partition: { between: [[any_minority], [others]] } }
                   - { at: 4s, id: deaf, one_way: { from: [n1, any_node], to: n2 } }
                   - { at: 5s, id: idle, kill: any_node }
+                  - { at: 6s, id: far, slow_network: { from: [clients(kv), any_node], to: n1, extra: 1ms } }
+                  - { at: 7s, id: moved, move_node: { node: any_node, to: n6 } }
                 horizon: 40s
                 """;
         int[] runs = {0};
         ScenarioEngine hitting = (request, observer) -> {
-            observer.stepFired(fired("still", "pause n4"));
-            observer.stepFired(fired("apart", "partition n2,n5 | n1,n3,n4"));
-            observer.stepFired(fired("deaf", "one_way n1,n3 > n2"));
-            observer.stepFired(fired("idle", "kill (nobody has the role)"));
+            observer.stepFired(fired("still", "n4"));
+            observer.stepFired(fired("apart", "n2,n5", "n1,n3,n4"));
+            observer.stepFired(fired("deaf", "n1,n3", "n2"));
+            observer.stepFired(fired("far", "clients-kv,n5", "n1"));
+            observer.stepFired(fired("moved", "n3", "n6"));
+            observer.stepFired(fired("idle"));
             runs[0]++;
             return engine(scenario -> true, scenario -> false).run(request, observer);
         };
@@ -209,13 +215,20 @@ class ShrinkerTest {
 
         assertThat(smallest.scenario().timeline())
                 .extracting(step -> step.verb().sides().toString())
-                .containsExactly("[[n4]]", "[[n2, n5], [others]]", "[[n1, n3], [n2]]");
+                .containsExactly(
+                        "[[n4]]",
+                        "[[n2, n5], [others]]",
+                        "[[n1, n3], [n2]]",
+                        "[[clients(kv), n5], [n1]]",
+                        "[[n3]]");
     }
 
-    private static FaultWindow fired(String step, String label) {
+    private static FaultWindow fired(String step, String... sides) {
         FaultWindow.Action action =
                 new FaultWindow.Action(step, true, true, FaultWindow.Subject.NODE);
-        return new FaultWindow(step, action, label, true, 0, OptionalLong.empty());
+        List<List<String>> machines =
+                Stream.of(sides).map(side -> List.of(side.split(","))).toList();
+        return new FaultWindow(step, action, step, machines, true, 0, OptionalLong.empty());
     }
 
     /** The step names a node that goes, and the one operation belongs to a client that goes. */

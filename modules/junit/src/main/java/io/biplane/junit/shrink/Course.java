@@ -11,7 +11,6 @@ import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,9 +49,8 @@ public record Course(List<LoadSpec> loads, List<Step> steps, long endNanos) {
     private static String drawn(TimelineStep step, FaultWindow window, List<String> nodes) {
         return Optional.of(step)
                 .filter(TimelineStep::drawsNode)
-                .flatMap(draws -> Arrays.stream(window.label().split("[ ,|]+"))
-                        .filter(nodes::contains)
-                        .findFirst())
+                .flatMap(draws ->
+                        window.machines().stream().filter(nodes::contains).findFirst())
                 .orElse("");
     }
 

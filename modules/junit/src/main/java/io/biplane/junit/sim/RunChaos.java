@@ -8,6 +8,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.result.FaultWindow;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -145,12 +146,12 @@ final class RunChaos implements Chaos {
 
         @Override
         public void heal() {
-            List<String> words = RunningTest.here()
+            List<String> drained = RunningTest.here()
                     .run()
                     .window(step)
-                    .map(window -> List.of(window.label().split("[ ,]")))
+                    .map(FaultWindow::machines)
                     .orElse(List.of());
-            nodes().filter(node -> words.contains(node.name()))
+            nodes().filter(node -> drained.contains(node.name()))
                     .filter(node -> !node.isRunning() || node.isDraining())
                     .forEach(node -> end("restart: " + node.name()));
         }

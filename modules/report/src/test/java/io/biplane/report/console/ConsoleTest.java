@@ -134,6 +134,7 @@ class ConsoleTest {
                 "cut",
                 new Action("partition", true, true, Subject.NODE),
                 "partition n1 | others",
+                List.of(),
                 true,
                 10 * SECOND,
                 until);

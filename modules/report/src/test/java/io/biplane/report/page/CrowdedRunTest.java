@@ -64,6 +64,7 @@ final class CrowdedRunTest {
                     "a-step-with-a-long-name-" + i,
                     new Action("kill", true, false, Subject.NODE),
                     "partition n" + i + " | n1,n2,n3,n4,n5,n6,n7,n8,n9",
+                    List.of(),
                     random.nextBoolean(),
                     from,
                     random.nextBoolean()

@@ -47,6 +47,7 @@ final class StoryTest {
                 id,
                 new Action("kill", true, false, Subject.NODE),
                 label,
+                List.of(),
                 true,
                 fromMs * MS,
                 OptionalLong.of(untilMs * MS));

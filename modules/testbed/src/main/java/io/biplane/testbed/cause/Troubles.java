@@ -10,7 +10,6 @@ import io.biplane.testbed.result.FaultWindow.Subject;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -178,7 +177,8 @@ public record Troubles(
         long at = still.fromNanos();
         List<Cause> chain = new ArrayList<>(
                 List.of(new Cause(still.kind(), at, "the clients " + still.since())));
-        last(load.orElseThrow(), at, at, Subject.PROCESSOR::equals).ifPresent(chain::add);
+        last(Loads.hostOf(load.orElseThrow()), at, at, Subject.PROCESSOR::equals)
+                .ifPresent(chain::add);
         return chain;
     }
 
@@ -288,10 +288,7 @@ public record Troubles(
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
         long at = cause.atNanos();
-        Stream<FaultWindow> ofHost =
-                naming(host).filter(step -> step.action().subject() == Subject.LINK);
-        Optional<FaultWindow> own =
-                latest(Stream.concat(ofHost, ofClients(lost.from(), lost.to())), at, at);
+        Optional<FaultWindow> own = latest(losing(lost), at, at);
         if (own.isPresent()) {
             return List.of(cause, cause(own.get()));
         }
@@ -321,13 +318,14 @@ public record Troubles(
             case PROCESS_DOWN, SESSION, QUORUM -> List.of(Subject.NODE);
             case SERVICE -> List.of(Subject.VIRTUAL_CLUSTER, Subject.NODE);
             case PAUSE, PROCESSOR -> List.of(Subject.PROCESSOR);
-            case NETWORK -> List.of(Subject.LINK, Subject.NODE, Subject.PROCESSOR);
+            case NETWORK -> List.of(Subject.LINK, Subject.LATENCY, Subject.NODE, Subject.PROCESSOR);
             case CLOCK -> List.of(Subject.CLOCK);
             case DISK -> List.of(Subject.DISK);
             case LEASE, LEADERSHIP, LATCH, FLOW, BACKLOG, REFUSAL, STEP ->
                 List.of(
                         Subject.PROCESSOR,
                         Subject.LINK,
+                        Subject.LATENCY,
                         Subject.DISK,
                         Subject.NODE,
                         Subject.CLOCK,
@@ -368,26 +366,26 @@ public record Troubles(
     /** What only lies between clients and a node does nothing to that node. */
     private Stream<FaultWindow> naming(String host) {
         return steps.stream()
-                .filter(step -> words(step.label()).contains(host))
+                .filter(step -> step.machines().contains(host))
                 .filter(step -> Loads.isOfClients(host) || !isOfClientsAlone(step));
     }
 
     /** The steps that only lie between clients and nodes, and between these two among them. */
     private Stream<FaultWindow> ofClients(String one, String other) {
-        return steps.stream()
-                .filter(step -> Loads.isOfClients(one) || Loads.isOfClients(other))
-                .filter(step -> words(step.label()).containsAll(List.of(one, other)))
-                .filter(Troubles::isOfClientsAlone);
+        return steps.stream().filter(step -> isOfClientsAlone(step) && step.isBetween(one, other));
     }
 
-    /** A label has the sides behind its verb: {@code slow_network clients-kv | n1,n2 by 5ms}. */
+    /** The steps that can lose what one machine sends the other. */
+    private Stream<FaultWindow> losing(Losses.Stretch lost) {
+        return steps.stream()
+                .filter(step -> step.action().subject() == Subject.LINK)
+                .filter(step -> step.isBetween(lost.from(), lost.to()));
+    }
+
     private static boolean isOfClientsAlone(FaultWindow step) {
-        String[] sides = step.label().substring(step.label().indexOf(' ') + 1).split(" [|>] ");
-        return step.action().subject() == Subject.LINK
-                && sides.length == 2
-                && Arrays.stream(sides)
-                        .map(side -> side.split(" ")[0].split(","))
-                        .anyMatch(hosts -> Arrays.stream(hosts).allMatch(Loads::isOfClients));
+        return step.sides().size() == 2
+                && step.sides().stream()
+                        .anyMatch(side -> side.stream().allMatch(Loads::isOfClients));
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */
@@ -404,10 +402,6 @@ public record Troubles(
                 Kind.STEP,
                 step.fromNanos(),
                 "that was the timeline's " + step.label() + " at " + seconds(step.fromNanos()));
-    }
-
-    private static List<String> words(String text) {
-        return Arrays.asList(text.split("[^A-Za-z0-9_.-]+"));
     }
 
     static String seconds(long nanos) {

@@ -1,5 +1,6 @@
 package io.biplane.testbed.result;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -8,6 +9,8 @@ import java.util.OptionalLong;
  * @param step id of the step that did it
  * @param action what it did
  * @param label for people, with the nodes it came down to: {@code drain n3}
+ * @param sides the machines that it came down to, of nodes and of clients: one list, or one for
+ *     each side of a fault of links; none when it names no machine or found nobody
  * @param lasting whether it is a fault or operation with a beginning and an end, drawn as a band;
  *     else a moment
  * @param fromNanos when it began
@@ -17,9 +20,14 @@ public record FaultWindow(
         String step,
         Action action,
         String label,
+        List<List<String>> sides,
         boolean lasting,
         long fromNanos,
         OptionalLong untilNanos) {
+    public FaultWindow {
+        sides = sides.stream().map(List::copyOf).toList();
+    }
+
     /**
      * A kind of thing to do to a cluster.
      *
@@ -34,8 +42,10 @@ public record FaultWindow(
     public enum Subject {
         /** A node or its process. */
         NODE,
-        /** The way between machines. */
+        /** The way between machines, on which messages are lost or held. */
         LINK,
+        /** How long that way takes; nothing is lost. */
+        LATENCY,
         /** A machine's disk. */
         DISK,
         /** How fast a process works, or whether it does at all. */
@@ -46,6 +56,29 @@ public record FaultWindow(
         CLOCK,
         /** A virtual cluster, by a SQL statement that names no machine. */
         VIRTUAL_CLUSTER
+    }
+
+    /** Those of all sides, in their order. */
+    public List<String> machines() {
+        return sides.stream().flatMap(List::stream).distinct().toList();
+    }
+
+    /**
+     * Whether two machines are on different sides; of a step with one side, whether either is on
+     * it.
+     */
+    public boolean isBetween(String one, String other) {
+        if (sides.size() == 1) {
+            return sides.get(0).contains(one) || sides.get(0).contains(other);
+        }
+        for (int i = 0; i < sides.size(); i++) {
+            for (int j = 0; j < sides.size(); j++) {
+                if (i != j && sides.get(i).contains(one) && sides.get(j).contains(other)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** When it was complete in a run that ended then; a moment is over at once. */

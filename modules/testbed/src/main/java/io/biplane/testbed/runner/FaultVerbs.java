@@ -83,13 +83,7 @@ final class FaultVerbs {
     }
 
     void partition(NetworkFault.Partition verb, Firing firing) {
-        List<List<String>> sides = new ArrayList<>(firing.sides());
-        verb.clientsSide().ifPresent(side -> {
-            List<String> withClients = new ArrayList<>(sides.get(side));
-            withClients.addAll(world.loads().hosts());
-            sides.set(side, withClients);
-        });
-        lasting.began(firing, of(firing).partition(sides));
+        lasting.began(firing, of(firing).partition(firing.machines(world.loads())));
     }
 
     void oneWay(NetworkFault.OneWay verb, Firing firing) {

@@ -50,15 +50,15 @@ final class Timeline {
     private boolean isOver;
 
     /** When a step fired, since zero, and what it says it does; -1 before. */
-    private record Firing(long atNanos, String words, boolean isRefused) {
-        static final Firing NEVER = new Firing(-1, "", false);
+    private record Firing(long atNanos, String words, List<List<String>> sides, boolean isRefused) {
+        static final Firing NEVER = new Firing(-1, "", List.of(), false);
 
         String label() {
             return isRefused ? words + ", refused" : words;
         }
 
         Firing refused() {
-            return new Firing(atNanos, words, true);
+            return new Firing(atNanos, words, sides, true);
         }
     }
 
@@ -325,8 +325,8 @@ final class Timeline {
         }
 
         @Override
-        public void began(String label) {
-            state.firing = new Firing(sinceZeroNanos(), label, false);
+        public void began(String label, List<List<String>> sides) {
+            state.firing = new Firing(sinceZeroNanos(), label, sides, false);
             observer.stepFired(window(state));
         }
 
@@ -412,6 +412,7 @@ final class Timeline {
                 state.step.id(),
                 Translation.action(state.step.verb()),
                 state.firing.label(),
+                state.firing.sides(),
                 state.step.lasts(),
                 state.firing.atNanos(),
                 state.completedAtNanos < 0

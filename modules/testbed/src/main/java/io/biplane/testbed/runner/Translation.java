@@ -97,6 +97,9 @@ public final class Translation {
         if (verb instanceof MachineFault.OfDisk) {
             return Subject.DISK;
         }
+        if (verb instanceof NetworkFault.SlowNetwork slow && slow.lossFraction() == 0) {
+            return Subject.LATENCY;
+        }
         if (verb instanceof NetworkFault) {
             return Subject.LINK;
         }

@@ -1,9 +1,12 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.result.Outcome;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Carries out the steps of the timeline: finds their nodes, and has {@link VerbTable} begin what
@@ -42,8 +46,8 @@ final class VerbExecutor {
 
     /** Told how a step goes on. */
     interface Progress {
-        /** It acts now; the label names verb and nodes. */
-        void began(String label);
+        /** It acts now, on the machines of these sides; the label says so for people. */
+        void began(String label, List<List<String>> sides);
 
         /** Its effect has come about, or its fault was healed. */
         void complete();
@@ -82,6 +86,27 @@ final class VerbExecutor {
         /** Nodes of the only side. */
         List<String> nodes() {
             return sides.get(0);
+        }
+
+        /**
+         * Its sides, with the machines that its verb acts on and names otherwise than as a target.
+         */
+        List<List<String>> machines(Loads loads) {
+            Verb verb = step.verb();
+            List<List<String>> all = new ArrayList<>(sides);
+            if (verb instanceof ClientFault fault) {
+                all.add(List.of(Loads.hostOf(fault.load())));
+            } else if (verb instanceof ProcessVerb.MoveNode move) {
+                all.add(List.of(move.to().toString()));
+            } else if (verb instanceof NetworkFault.Partition partition) {
+                partition
+                        .clientsSide()
+                        .ifPresent(side -> all.set(
+                                side,
+                                Stream.concat(all.get(side).stream(), loads.hosts().stream())
+                                        .toList()));
+            }
+            return all;
         }
 
         /** What the step's demands are called in the list of checks. */
@@ -136,7 +161,7 @@ final class VerbExecutor {
                     }
                     Firing firing = new Firing(step, List.copyOf(sides), progress);
                     if (isHealed.getAsBoolean()) {
-                        progress.began(step.verb().name() + " (nobody has the role)");
+                        progress.began(step.verb().name() + " (nobody has the role)", List.of());
                         firing.missed(
                                 StepOutcome.Ending.NOBODY,
                                 "everything was healed before a node had the role it names");
@@ -217,7 +242,7 @@ final class VerbExecutor {
 
     private void findsNobody(Firing firing) {
         Progress progress = firing.progress();
-        progress.began(firing.step().verb().name() + " (nobody has the role)");
+        progress.began(firing.step().verb().name() + " (nobody has the role)", List.of());
         if (firing.step().isDrawn()) {
             firing.missed(StepOutcome.Ending.NOBODY, "there was nobody to draw");
         } else {
@@ -257,7 +282,7 @@ final class VerbExecutor {
 
     private void act(Firing firing) {
         Verb verb = firing.step().verb();
-        firing.progress().began(verb.label(firing.sides()));
+        firing.progress().began(verb.label(firing.sides()), firing.machines(world.loads()));
         if (firing.sides().stream().anyMatch(List::isEmpty)) {
             firing.missed(StepOutcome.Ending.NOBODY, "nobody is left for one of its sides");
             firing.progress().complete();

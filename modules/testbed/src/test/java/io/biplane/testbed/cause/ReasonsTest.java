@@ -57,6 +57,7 @@ class ReasonsTest {
                 "crash",
                 new Action("kill", true, false, Subject.NODE),
                 "kill n2",
+                List.of(List.of("n2")),
                 true,
                 2 * SECOND,
                 OptionalLong.empty());

@@ -30,6 +30,7 @@ class PhasesTest {
                         "s",
                         new Action("kill", true, false, Subject.NODE),
                         "kill n1",
+                        List.of(),
                         true,
                         10,
                         OptionalLong.empty()),
@@ -43,6 +44,7 @@ class PhasesTest {
                 "s",
                 new Action("finalize", false, false, Subject.NODE),
                 "finalize",
+                List.of(),
                 false,
                 10,
                 OptionalLong.of(30));
@@ -76,6 +78,7 @@ class PhasesTest {
                 "s",
                 new Action("kill", true, false, Subject.NODE),
                 "kill n1",
+                List.of(),
                 true,
                 from,
                 OptionalLong.of(until));
@@ -86,6 +89,7 @@ class PhasesTest {
                 "s",
                 new Action("finalize", false, false, Subject.NODE),
                 "finalize",
+                List.of(),
                 false,
                 at,
                 OptionalLong.of(at));

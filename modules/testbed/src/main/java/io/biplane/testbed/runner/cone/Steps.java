@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.cone;
 
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.cone.SpaceTime.Kind;
@@ -8,8 +9,6 @@ import io.biplane.testbed.runner.cone.SpaceTime.Mark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** What was done to the cluster, as far as it concerns a picture. */
 final class Steps {
@@ -47,8 +46,9 @@ final class Steps {
      * while it lasted; a step that names many concerns each of them less.
      */
     private double concern(FaultWindow step) {
-        Set<String> named = new TreeSet<>(List.of(step.label().split("[^A-Za-z0-9.-]+")));
-        named.removeIf(word -> !word.matches("(.*\\.)?n[0-9]+"));
+        List<String> named = step.machines().stream()
+                .filter(host -> !Loads.isOfClients(host))
+                .toList();
         long shared = 0;
         for (OperationPath path : read.paths()) {
             for (OperationPath.Step at : path.steps()) {

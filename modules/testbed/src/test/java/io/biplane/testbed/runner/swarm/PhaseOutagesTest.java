@@ -23,6 +23,7 @@ class PhaseOutagesTest {
                 verb,
                 new FaultWindow.Action(verb, true, true, FaultWindow.Subject.NODE),
                 verb,
+                List.of(),
                 from < until,
                 from * SECOND,
                 OptionalLong.of(until * SECOND));
