@@ -1,5 +1,7 @@
 package io.biplane.scenario.model;
 
+import io.biplane.scenario.timeline.Target;
+
 /**
  * One node and the place its machine stands in.
  *
@@ -12,5 +14,10 @@ public record NodeSpec(String name, String region, String zone, boolean isSpare)
     /** Number of the node, from 1. */
     public int number() {
         return Integer.parseInt(name.substring(1));
+    }
+
+    /** Whether it stands in a region or zone. */
+    public boolean isIn(Target.OfPlace place) {
+        return place.place().equals(place.kind() == Target.PlaceKind.REGION ? region : zone);
     }
 }

@@ -93,6 +93,9 @@ public sealed interface NetworkFault extends Verb {
         public static final VerbFacts FACTS = new VerbFacts(
                 "partition_ring", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
+        /** Of fewer nodes in a ring each is a neighbour of all others. */
+        public static final int NODES_MIN = 4;
+
         public PartitionRing {
             nodes = List.copyOf(nodes);
         }

@@ -264,6 +264,11 @@ public final class SimNode {
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }
 
+    /** Whether its process has a SQL server of a virtual cluster now. */
+    public boolean hasSqlServer(String virtualCluster) {
+        return host().hasActor("/user/virtual-clusters/" + virtualCluster);
+    }
+
     /** Makes the SQL server of a virtual cluster on this node fail. */
     public void crashTenant(String virtualCluster) {
         process.ifPresent(system -> system.tell(new NodeCommand.CrashTenant(virtualCluster)));

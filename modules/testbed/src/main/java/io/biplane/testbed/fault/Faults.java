@@ -19,9 +19,6 @@ import java.util.function.BiPredicate;
 
 /** Begins faults of machines and of the network between them, by the machines' names. */
 public final class Faults {
-    /** Of fewer machines in a ring each is a neighbour of all others. */
-    public static final int RING_MIN = 4;
-
     private final Simulation simulation;
     /** In the order they were begun. */
     private final List<Fault> inForce;
@@ -121,7 +118,7 @@ public final class Faults {
      * Each machine reaches its nearest neighbours in the ring of them alone: as few as make a
      * majority with itself.
      *
-     * @param hosts at least {@link #RING_MIN}, in the ring's order
+     * @param hosts in the ring's order; of fewer than four none is cut off
      */
     public Fault partitionRing(List<String> hosts) {
         int size = hosts.size();

@@ -66,7 +66,7 @@ public final class BiplaneEngine implements ScenarioEngine {
     public List<Note> notes(Scenario scenario) {
         List<Note> notes =
                 new ArrayList<>(new Survival(scenario, Translation.clusters(scenario)).notes());
-        notes.addAll(new Conflicts(scenario.timeline()).notes());
+        notes.addAll(new Conflicts(scenario).notes());
         return notes;
     }
 

@@ -122,10 +122,11 @@ final class FaultVerbs {
     }
 
     void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
-        if (firing.nodes().size() < Faults.RING_MIN) {
+        if (firing.nodes().size() < NetworkFault.PartitionRing.NODES_MIN) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,
-                    "a ring takes " + Faults.RING_MIN + " nodes: of fewer each is a neighbour");
+                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
+                            + " nodes: of fewer each is a neighbour");
             firing.progress().complete();
             return;
         }

@@ -33,8 +33,8 @@ final class LastingFaults {
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
-    /** Machines by the id of a step whose fault shows only in a loss of power, and has met none. */
-    private final Map<String, List<String>> dormant = new TreeMap<>();
+    /** By their ids, steps whose faults show only in a loss of power, and have met none. */
+    private final Map<String, Firing> dormant = new TreeMap<>();
 
     /** Over what nodes may end themselves while a fault lasts. */
     private enum Danger {
@@ -85,19 +85,26 @@ final class LastingFaults {
      * @param afterNanos how long after its end that may still show it
      */
     void awaitsPowerLoss(Firing firing, Fault fault, long afterNanos) {
-        dormant.put(firing.step().id(), firing.nodes());
-        Runnable judge = () -> {
-            if (dormant.remove(firing.step().id()) != null) {
-                firing.missed(StepOutcome.Ending.NO_EFFECT, "it met no loss of power");
-            }
-        };
+        dormant.put(firing.step().id(), firing);
+        Runnable judge = () -> giveUp(firing);
         fault.onEnd(afterNanos == 0 ? judge : () -> world.simulation().after(afterNanos, judge));
         began(firing, fault, Danger.NONE);
     }
 
+    /** The run is at its end: no power is lost any more. */
+    void powerStays() {
+        List.copyOf(dormant.values()).forEach(this::giveUp);
+    }
+
+    private void giveUp(Firing firing) {
+        if (dormant.remove(firing.step().id()) != null) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, "it met no loss of power");
+        }
+    }
+
     /** Some machines are about to be switched off. */
     void powerIsLost(List<String> machines) {
-        dormant.values().removeIf(own -> own.stream().anyMatch(machines::contains));
+        dormant.values().removeIf(own -> own.nodes().stream().anyMatch(machines::contains));
     }
 
     private void began(Firing firing, Fault fault, Danger danger) {

@@ -108,7 +108,15 @@ final class NodeVerbs {
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
         String name = world.addressOf(crash.virtualCluster());
-        nodes(firing).forEach(node -> node.crashTenant(name));
+        List<SimNode> running =
+                nodes(firing).stream().filter(SimNode::isRunning).toList();
+        if (!running.isEmpty() && running.stream().noneMatch(node -> node.hasSqlServer(name))) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT,
+                    "no SQL server of " + crash.virtualCluster() + " was on "
+                            + String.join(", ", firing.nodes()));
+        }
+        running.forEach(node -> node.crashTenant(name));
         firing.progress().complete();
     }
 

@@ -186,6 +186,7 @@ final class Timeline {
 
     /** Lets no further step fire. */
     void end() {
+        executor.lastStepHasFired();
         isOver = true;
     }
 

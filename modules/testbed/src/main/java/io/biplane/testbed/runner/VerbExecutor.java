@@ -253,6 +253,11 @@ final class VerbExecutor {
         progress.complete();
     }
 
+    /** No step fires any more, so none takes a machine's power. */
+    void lastStepHasFired() {
+        lasting.powerStays();
+    }
+
     /** Lets no step begin that still waits, and heals everything; for the end of a run. */
     void end() {
         isOver = true;

@@ -203,8 +203,7 @@ final class BudgetBinder {
             return named.node().equals(prefix + node.name());
         }
         if (target instanceof Target.OfPlace place) {
-            return place.place()
-                    .equals(place.kind() == Target.PlaceKind.REGION ? node.region() : node.zone());
+            return node.isIn(place);
         }
         return target instanceof Target.Group group
                 && group.kind() == Target.GroupKind.ALL_NODES

@@ -3,11 +3,14 @@ package io.biplane.scenario.language.bind;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
@@ -15,11 +18,15 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +34,8 @@ import java.util.stream.Stream;
  * states: {@link NodeWalk}.
  */
 final class TimelineCheck {
+    private static final Pattern OF_VIRTUAL_CLUSTER = Pattern.compile("virtual-clusters/([^/]+).*");
+
     private final List<TimelineStep> steps;
     private final long horizonNanos;
     private final StepTimes times;
@@ -49,8 +58,13 @@ final class TimelineCheck {
         steps.forEach(this::checkRefusal);
     }
 
-    /** What only a timeline without gaps can show: versions. */
+    /** What only a timeline without gaps can show: versions, and targets that are never there. */
     void checkWhole(Clusters clusters) {
+        for (TimelineStep step : steps) {
+            checkRing(step, clusters);
+            checkSpares(step, clusters);
+            checkActor(step, clusters);
+        }
         for (ClusterNames names : clusters.names()) {
             List<TimelineStep> own = clusters.areSeveral()
                     ? steps.stream()
@@ -161,6 +175,91 @@ final class TimelineCheck {
                         "heal it later");
             }
             return;
+        }
+    }
+
+    private void checkRing(TimelineStep step, Clusters clusters) {
+        if (!(step.verb() instanceof NetworkFault.PartitionRing ring)) {
+            return;
+        }
+        long most = Math.min(
+                clusters.machines().size(),
+                ring.nodes().stream()
+                        .mapToLong(target -> nodesAtMost(target, clusters))
+                        .sum());
+        if (most < NetworkFault.PartitionRing.NODES_MIN) {
+            report(
+                    step.position(),
+                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
+                            + " nodes, and this one has " + most + " at most: each is a neighbour",
+                    "take more nodes, or cut single links with 'partition'");
+        }
+    }
+
+    private static long nodesAtMost(Target target, Clusters clusters) {
+        if (target instanceof Target.OfPlace place) {
+            return clusters.machines().stream()
+                    .filter(machine -> machine.isIn(place))
+                    .count();
+        }
+        return target instanceof Target.Group group && group.kind() != Target.GroupKind.ANY_NODE
+                ? clusters.machines().size()
+                : 1;
+    }
+
+    /** The side of a fault of links may well name a machine that stays idle. */
+    private void checkSpares(TimelineStep step, Clusters clusters) {
+        if (!step.verb().facts().fault()
+                || step.verb().sides().size() != 1
+                || step.verb().effect() == Effect.BOOTS) {
+            return;
+        }
+        for (Target target : step.verb().sides().get(0)) {
+            String name = target.toString();
+            if (clusters.spareMachines().contains(name)
+                    && steps.stream().noneMatch(other -> mayStart(other.verb(), name))) {
+                report(
+                        target.position(),
+                        "'" + step.verb().name() + "' does nothing to " + name
+                                + ": it is a spare machine, and no step starts a node on it",
+                        "write a step 'add_node: " + name + "'");
+            }
+        }
+    }
+
+    private static boolean mayStart(Verb verb, String machine) {
+        if (verb instanceof ProcessVerb.MoveNode move) {
+            return move.to().toString().equals(machine);
+        }
+        return (verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
+                && verb.sides().get(0).stream()
+                        .anyMatch(target -> target.toString().equals(machine));
+    }
+
+    /** A statement may make a virtual cluster that the file does not have. */
+    private void checkActor(TimelineStep step, Clusters clusters) {
+        if (!(step.verb() instanceof MachineFault.StallActor stall)) {
+            return;
+        }
+        Matcher path = OF_VIRTUAL_CLUSTER.matcher(stall.actor().toString());
+        if (!path.matches()) {
+            return;
+        }
+        String name = path.group(1);
+        boolean mayBeMade = steps.stream()
+                .anyMatch(other -> other.verb() instanceof AdminVerb.Sql sql
+                        && sql.statement().toLowerCase(Locale.ROOT).contains(name));
+        List<String> known = clusters.names().stream()
+                .flatMap(cluster -> cluster.virtualClusters().stream())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        if (!mayBeMade && !known.contains(name)) {
+            report(
+                    step.position(),
+                    "there is no actor " + stall.actor() + ": there is no virtual cluster '" + name
+                            + "'" + Suggestion.hint(name, known),
+                    "known: " + String.join(", ", known));
         }
     }
 

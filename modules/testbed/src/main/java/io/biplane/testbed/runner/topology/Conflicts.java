@@ -1,8 +1,12 @@
 package io.biplane.testbed.runner.topology;
 
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -19,14 +23,16 @@ import java.util.stream.Stream;
 
 /**
  * Finds faults that another step keeps from showing: of a node that is down, or of a disk that has
- * one already. Only what is certain counts: nodes by name, at fixed times.
+ * one already. Only what is certain counts: nodes by name or place, at fixed times.
  */
 public final class Conflicts {
+    private final Scenario scenario;
     private final List<TimelineStep> steps;
 
-    /** A look at a timeline. */
-    public Conflicts(List<TimelineStep> steps) {
-        this.steps = List.copyOf(steps);
+    /** A look at a scenario's timeline. */
+    public Conflicts(Scenario scenario) {
+        this.scenario = scenario;
+        this.steps = scenario.timeline();
     }
 
     /** A note for each step that another one is in the way of. */
@@ -60,7 +66,7 @@ public final class Conflicts {
         return step.verb() instanceof Remedy || effect == Effect.BOOTS || effect == Effect.REPLACES;
     }
 
-    private static void note(TimelineStep step, TimelineStep earlier, List<Note> notes) {
+    private void note(TimelineStep step, TimelineStep earlier, List<Note> notes) {
         Verb verb = step.verb();
         Effect before = earlier.verb().effect();
         boolean isDown = before == Effect.ENDS || before == Effect.DRAINS_AND_ENDS;
@@ -68,11 +74,21 @@ public final class Conflicts {
             return;
         }
         Set<String> taken = earlier.verb().sides().stream()
-                .flatMap(Conflicts::named)
+                .flatMap(List::stream)
+                .flatMap(this::nodes)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (List<Target> side : verb.sides()) {
-            List<String> met = named(side).filter(taken::contains).toList();
-            boolean isMet = verb.sides().size() == 1 ? !met.isEmpty() : met.size() == side.size();
+            // Who names a zone means those of its nodes that run.
+            List<Target> idle = side.stream()
+                    .filter(target -> nodes(target).anyMatch(taken::contains))
+                    .filter(target -> !isDown || nodes(target).allMatch(taken::contains))
+                    .toList();
+            List<String> met = idle.stream()
+                    .flatMap(this::nodes)
+                    .filter(taken::contains)
+                    .distinct()
+                    .toList();
+            boolean isMet = verb.sides().size() == 1 ? !idle.isEmpty() : idle.size() == side.size();
             if (isMet && verb.facts().fault() && verb.effect() == Effect.NONE) {
                 String nodes = String.join(", ", met);
                 String since = " since step '" + earlier.id() + "' at "
@@ -80,17 +96,41 @@ public final class Conflicts {
                 notes.add(new Note(
                         step.position(),
                         isDown
-                                ? "this does nothing to " + nodes + ", which is down" + since
+                                ? "this does nothing to " + nodes
+                                        + (met.size() == 1 ? ", which is down" : ", which are down")
+                                        + since
                                 : "the disk of " + nodes + " has another fault" + since
                                         + ": what this one does cannot be told apart"));
             }
         }
     }
 
-    private static Stream<String> named(List<Target> side) {
-        return side.stream()
-                .filter(Target.Named.class::isInstance)
-                .map(target -> ((Target.Named) target).node());
+    /** Those that a target certainly means; none of a place where nodes may join or leave. */
+    private Stream<String> nodes(Target target) {
+        if (target instanceof Target.Named named) {
+            return Stream.of(named.node());
+        }
+        if (steps.stream().map(TimelineStep::verb).anyMatch(Conflicts::changesMembers)) {
+            return Stream.empty();
+        }
+        return scenario.clusters().stream()
+                .flatMap(cluster -> cluster.founders().stream()
+                        .filter(node -> target instanceof Target.OfPlace place
+                                ? node.isIn(place)
+                                : isAllOf(cluster, target))
+                        .map(node -> scenario.fullName(cluster, node.name())));
+    }
+
+    private static boolean isAllOf(ClusterSpec cluster, Target target) {
+        return target instanceof Target.Group group
+                && group.kind() == Target.GroupKind.ALL_NODES
+                && (group.cluster().isEmpty() || group.cluster().equals(cluster.name()));
+    }
+
+    private static boolean changesMembers(Verb verb) {
+        return verb instanceof ProcessVerb.AddNode
+                || verb instanceof ProcessVerb.MoveNode
+                || verb instanceof AdminVerb.Decommission;
     }
 
     private static boolean isOfDisk(Verb verb) {
