@@ -1,6 +1,6 @@
 package io.biplane.cli.shrink;
 
-import io.biplane.cli.process.FreshJvm;
+import io.biplane.cli.process.Dependent;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
@@ -46,7 +46,7 @@ public final class FreshRun {
 
     /** The marks of a file's runs, so many, in a new process with this one's flags. */
     static List<String> of(Path file, String buildId, int times) throws IOException {
-        List<String> command = FreshJvm.command(FreshRun.class.getName());
+        List<String> command = Dependent.command(FreshRun.class.getName());
         command.addAll(List.of(file.toString(), buildId, String.valueOf(times)));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -1,6 +1,6 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.process.FreshJvm;
+import io.biplane.cli.process.Dependent;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunFolder;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -41,7 +41,7 @@ record FreshProcess(BooleanSupplier interrupted) {
     SwarmRun.Confirmation confirm(SeedRun run, List<String> arguments, Path store)
             throws IOException {
         Files.createDirectories(store);
-        List<String> command = FreshJvm.command("io.biplane.cli.Main");
+        List<String> command = Dependent.command("io.biplane.cli.Main");
         command.add("run");
         command.addAll(arguments);
         command.addAll(List.of("--out", store.toString(), "--quiet", "--color", "never"));
@@ -58,7 +58,7 @@ record FreshProcess(BooleanSupplier interrupted) {
      * @return whether it failed; false when it was ended from here
      */
     boolean repeat(RepeatedRuns runs, int threadCount, Path output) throws IOException {
-        List<String> command = FreshJvm.command("io.biplane.cli.Repeating");
+        List<String> command = Dependent.command("io.biplane.cli.Repeating");
         command.add(runs.asked().toString());
         command.add(runs.made().toString());
         command.add(String.valueOf(threadCount));
