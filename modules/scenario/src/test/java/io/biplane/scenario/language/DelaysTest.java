@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.Verb;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +52,22 @@ final class DelaysTest {
         assertThat(millis[DRAWS / 2]).isCloseTo(median, withinPercentage(4));
         assertThat(millis[DRAWS / 100 * 99]).isCloseTo(high, withinPercentage(4));
         assertThat(verb.label(List.of(List.of("n1")))).isEqualTo("slow_disk n1 to " + text);
+    }
+
+    /** Of these seeds some draw the lower end, at which there could be no bursts. */
+    @Test
+    void a_drawn_loss_is_never_none() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", """
+                scenario: s
+                clusters: { e: { nodes: 2 } }
+                timeline: [{ at: 1s, slow_network: { from: n1, loss: 0%..1%, burst: 1s } }]
+                """, Overrides.NONE);
+        double least = 1;
+        for (long seed = 1; seed <= 500; seed++) {
+            Verb verb = file.scenarios(seed).get(0).timeline().get(0).verb();
+            least = Math.min(least, ((NetworkFault.SlowNetwork) verb).lossFraction());
+        }
+        assertThat(least).isEqualTo(0.0001);
     }
 
     @ParameterizedTest
