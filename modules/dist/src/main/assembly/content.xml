@@ -8,6 +8,11 @@
   <fileSets>
     <fileSet><directory>../../scenarios</directory><outputDirectory>scenarios</outputDirectory></fileSet>
     <fileSet><directory>../../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+    <fileSet>
+      <directory>../../examples</directory><outputDirectory>examples</outputDirectory>
+      <excludes><exclude>**/target/**</exclude></excludes>
+    </fileSet>
+    <fileSet><directory>../../simulations/src</directory><outputDirectory>simulations/src</outputDirectory></fileSet>
     <fileSet><directory>../cli/target/lib/start</directory><outputDirectory>lib/start</outputDirectory></fileSet>
   </fileSets>
   <!-- Under the names that the class path in the command's jar has. -->

@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The delivery archive, unpacked in an empty folder; with a Java of its own or without. */
 class ArchiveTest {
+    private static final Pattern LINK_UPWARDS = Pattern.compile("]\\((\\.\\./[^)#]*)");
+
     @TempDir
     private Path folder;
 
@@ -42,12 +45,40 @@ class ArchiveTest {
 
     @Test
     void when_itIsUnpacked_then_itHoldsWhatIsPromised() throws Exception {
-        List<String> promised = new ArrayList<>(
-                List.of("LICENSE", "NOTICE", "biplane", "docs", "lib", "scenarios"));
+        List<String> promised = new ArrayList<>(List.of(
+                "LICENSE",
+                "NOTICE",
+                "biplane",
+                "docs",
+                "examples",
+                "lib",
+                "scenarios",
+                "simulations"));
         if (hasJava()) {
             promised.add("runtime");
         }
         assertThat(names(archive.root())).containsExactlyInAnyOrderElementsOf(promised);
+    }
+
+    @Test
+    void when_itsDocsAreRead_then_allLinksLeadSomewhereButThoseIntoBiplanesOwnCode()
+            throws Exception {
+        List<Path> pages;
+        try (Stream<Path> files = Files.walk(archive.root().resolve("docs"))) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        List<Path> linked = new ArrayList<>();
+        for (Path page : pages) {
+            LINK_UPWARDS
+                    .matcher(Files.readString(page, StandardCharsets.UTF_8))
+                    .results()
+                    .forEach(link ->
+                            linked.add(page.resolveSibling(link.group(1)).normalize()));
+        }
+        assertThat(linked)
+                .filteredOn(file -> !file.startsWith(archive.root().resolve("modules")))
+                .isNotEmpty()
+                .allMatch(Files::exists);
     }
 
     /** A jar that is missing shows only when a class of it is needed, and a stale one hides. */
