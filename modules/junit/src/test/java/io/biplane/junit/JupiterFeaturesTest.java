@@ -13,9 +13,14 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestTag;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** What JUnit's users know works with many seeds as it does with one test. */
@@ -72,6 +77,51 @@ class JupiterFeaturesTest {
         assertThat(Launched.run(FailsAfterItsAssumption.class, folder, "biplane.seed", "2")
                         .lines())
                 .containsExactly("failed seed 2");
+    }
+
+    static class WithFolders {
+        @TempDir
+        Path path;
+
+        @TempDir
+        File file;
+
+        @BiplaneTest(seeds = 3)
+        void test(Simulation simulation) throws IOException {
+            simulation.runFor(1);
+            Files.createFile(path.resolve("once"));
+            assertThat(file).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void each_seed_has_temporary_folders_of_its_own() {
+        assertThat(Launched.run(WithFolders.class, folder).lines())
+                .containsExactly("successful seeds 1 to 3");
+    }
+
+    static class Naming implements TestInstancePostProcessor {
+        @Override
+        public void postProcessTestInstance(Object instance, ExtensionContext context) {
+            ((Named) instance).name = "given";
+        }
+    }
+
+    @ExtendWith(Naming.class)
+    static class Named {
+        String name;
+
+        @BiplaneTest(seeds = 2)
+        void test(Simulation simulation) {
+            simulation.runFor(name.length());
+        }
+    }
+
+    @Test
+    void a_field_of_another_extension_is_a_mistake_and_keeps_no_seed() {
+        assertThat(Launched.run(Named.class, folder).messages())
+                .anyMatch(message -> message.contains("another extension fills the field 'name'"));
+        assertThat(folder.resolve("corpus")).doesNotExist();
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -34,7 +34,8 @@ public final class TestBody {
     public Optional<Throwable> run() {
         List<Throwable> thrown = new ArrayList<>();
         List<Object> instances = new ArrayList<>();
-        attempt(thrown, () -> instances.addAll(instances()));
+        InjectedFields injected = new InjectedFields();
+        attempt(thrown, () -> instances.addAll(instances(injected)));
         if (thrown.isEmpty()) {
             attempt(thrown, () -> {
                 for (Object instance : instances) {
@@ -53,7 +54,8 @@ public final class TestBody {
         return thrown.stream()
                 .filter(one -> !(one instanceof TestAbortedException))
                 .findFirst()
-                .or(() -> thrown.stream().findFirst());
+                .or(() -> thrown.stream().findFirst())
+                .map(injected::explained);
     }
 
     /** Anything a test throws is its failure. */
@@ -71,7 +73,7 @@ public final class TestBody {
     }
 
     /** The test's instance last; before it those of the classes around it. */
-    private List<Object> instances() {
+    private List<Object> instances(InjectedFields injected) {
         List<Object> known = context.getRequiredTestInstances().getAllInstances();
         List<Object> made = new ArrayList<>();
         for (Object one : known) {
@@ -80,6 +82,7 @@ public final class TestBody {
                     made.isEmpty()
                             ? invoker.invoke(constructor)
                             : invoker.invoke(constructor, made.get(made.size() - 1)));
+            injected.fill(made.get(made.size() - 1), one);
         }
         return made;
     }
