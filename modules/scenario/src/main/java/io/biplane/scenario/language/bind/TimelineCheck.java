@@ -188,7 +188,7 @@ final class TimelineCheck {
                         .mapToLong(target -> nodesAtMost(target, clusters))
                         .sum());
         if (most < NetworkFault.PartitionRing.NODES_MIN) {
-            report(
+            note(
                     step.position(),
                     "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
                             + " nodes, and this one has " + most + " at most: each is a neighbour",
@@ -218,7 +218,7 @@ final class TimelineCheck {
             String name = target.toString();
             if (clusters.spareMachines().contains(name)
                     && steps.stream().noneMatch(other -> mayStart(other.verb(), name))) {
-                report(
+                note(
                         target.position(),
                         "'" + step.verb().name() + "' does nothing to " + name
                                 + ": it is a spare machine, and no step starts a node on it",
@@ -311,6 +311,11 @@ final class TimelineCheck {
             return Optional.of(upgrade.version());
         }
         return verb instanceof ProcessVerb.Restart restart ? restart.version() : Optional.empty();
+    }
+
+    /** No mistake: another seed or variant of the file may have the nodes. */
+    private void note(SourcePosition position, String message, String remedy) {
+        context.note(position, message + "; " + remedy);
     }
 
     private void report(SourcePosition position, String message, String remedy) {

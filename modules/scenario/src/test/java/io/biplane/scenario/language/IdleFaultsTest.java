@@ -1,0 +1,31 @@
+package io.biplane.scenario.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.source.Note;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Faults that lack their nodes are noted, not refused: another seed may draw the nodes. */
+final class IdleFaultsTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'partition_ring: [n1, n2, any_node]' | a ring takes 4 nodes, and this one has 3",
+                "'partition_ring: all_nodes' | ''",
+                "'pause: n5' | does nothing to n5: it is a spare machine",
+                "'pause: n4' | ''",
+                "'partition: { between: [[n1, n5], [others]] }' | ''"
+            })
+    void a_fault_without_its_nodes_is_noted(String fault, String expected) throws Exception {
+        String text = "scenario: s\nclusters: { e: { nodes: 3, spare_nodes: 2 } }\n"
+                + "timeline: [{ at: 1s, add_node: n4 }, { at: 3s, " + fault + " }]";
+        ScenarioFile file = ScenarioFile.parse("test.yaml", text, Overrides.NONE);
+        assertThat(file.notes())
+                .extracting(Note::text)
+                .hasSize(expected.isEmpty() ? 0 : 1)
+                .allMatch(note -> note.contains(expected));
+    }
+}
