@@ -68,9 +68,12 @@ public final class Host {
                 spec.diskBytes());
     }
 
-    /** What the actor system on a host is called: Akka's names have no dots. */
+    /**
+     * What the actor system on a host is called: Akka's names have no dots, and it finds no actor
+     * by an address with an underscore.
+     */
     static String systemName(String host) {
-        return host.replace('.', '_');
+        return host.replace('.', '-').replace('_', '-');
     }
 
     /**
