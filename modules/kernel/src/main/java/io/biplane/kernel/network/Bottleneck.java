@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 /**
  * Passes so many bytes a second over each of some links. What comes faster waits with its sender,
  * as in a socket's buffer: it leaves at once when the link is wide again, and never when its
- * process has died.
+ * process has died or its connection is over.
  */
 final class Bottleneck {
     private final EventLoop loop;
@@ -54,6 +54,14 @@ final class Bottleneck {
         line.add(waiting);
         loop.at(waiting.passedAtNanos, waiting);
         return true;
+    }
+
+    /** The connections of a link are over, and what waits in them is lost. */
+    void reset(Link link) {
+        ArrayDeque<Waiting> line = lines.get(link);
+        while (line != null && !line.isEmpty()) {
+            loop.cancel(line.poll());
+        }
     }
 
     /** Lets all go that wait. */

@@ -125,6 +125,7 @@ final class Link {
 
     /** All its connections are over, and what was not acknowledged is lost. */
     void reset() {
+        network.dropWaiting(this);
         tcp.reset();
         sessions.values().forEach(TcpSender::reset);
         sessions.clear();

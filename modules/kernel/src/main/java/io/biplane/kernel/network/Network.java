@@ -329,6 +329,10 @@ public final class Network {
         return loop;
     }
 
+    void dropWaiting(Link link) {
+        rules.reset(link);
+    }
+
     Connections connections() {
         return connections;
     }

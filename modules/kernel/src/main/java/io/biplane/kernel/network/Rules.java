@@ -54,6 +54,11 @@ final class Rules {
         return false;
     }
 
+    /** The connections of a link are over: nothing of them waits any more. */
+    void reset(Link link) {
+        bottlenecks.forEach(bottleneck -> bottleneck.reset(link));
+    }
+
     private ActiveRule begin(String name, Rule rule, Rule.Loss loss) {
         ActiveRule active = new ActiveRule(this, loop, name, rule, loss);
         inForce.add(active);

@@ -35,7 +35,7 @@ final class TcpSender extends SimEvent {
     enum Of {
         /** All that two processes tell each other. */
         PROCESS,
-        /** One of several, which hold each other up in nothing. */
+        /** One of several; what one has lost holds up no other. */
         SESSION,
         /** The same while it is being made. */
         DIAL
