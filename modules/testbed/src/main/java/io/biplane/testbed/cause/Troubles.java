@@ -288,7 +288,7 @@ public record Troubles(
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
         long at = cause.atNanos();
-        Optional<FaultWindow> own = latest(losing(lost), at, at);
+        Optional<FaultWindow> own = latest(losing(lost), at, at).or(() -> forgetting(lost, at));
         if (own.isPresent()) {
             return List.of(cause, cause(own.get()));
         }
@@ -380,6 +380,18 @@ public record Troubles(
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.LINK)
                 .filter(step -> step.isBetween(lost.from(), lost.to()));
+    }
+
+    /** The last step that made their connections vanish, unless one of the two is out itself. */
+    private Optional<FaultWindow> forgetting(Losses.Stretch lost, long at) {
+        boolean isOut = Stream.concat(naming(lost.from()), naming(lost.to()))
+                .filter(step -> isInForce(step, at, at))
+                .map(step -> step.action().subject())
+                .anyMatch(subject -> subject == Subject.NODE || subject == Subject.PROCESSOR);
+        return losing(lost)
+                .filter(step -> !isOut && step.fromNanos() <= at)
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .filter(step -> !step.lasting());
     }
 
     private static boolean isOfClientsAlone(FaultWindow step) {
