@@ -173,7 +173,7 @@ final class BudgetBinder {
     /** Followers and drawn nodes are others than those named besides; a minority includes those. */
     private static int sizeAtLeast(List<Target> side, List<NodeSpec> nodes, String prefix) {
         int size = (int) nodes.stream()
-                .filter(node -> side.stream().anyMatch(target -> isMeant(node, prefix, target)))
+                .filter(node -> side.stream().anyMatch(target -> node.isMeantBy(target, prefix)))
                 .count();
         if (!prefix.isEmpty()) {
             return size;
@@ -196,18 +196,6 @@ final class BudgetBinder {
 
     private static boolean isOf(Target.GroupKind kind, Target target) {
         return target instanceof Target.Group group && group.kind() == kind;
-    }
-
-    private static boolean isMeant(NodeSpec node, String prefix, Target target) {
-        if (target instanceof Target.Named named) {
-            return named.node().equals(prefix + node.name());
-        }
-        if (target instanceof Target.OfPlace place) {
-            return node.isIn(place);
-        }
-        return target instanceof Target.Group group
-                && group.kind() == Target.GroupKind.ALL_NODES
-                && (group.cluster().isEmpty() || prefix.equals(group.cluster() + "."));
     }
 
     private void report(SourcePosition position, String message, String remedy) {

@@ -1,7 +1,6 @@
 package io.biplane.testbed.runner.topology;
 
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -28,11 +27,14 @@ import java.util.stream.Stream;
 public final class Conflicts {
     private final Scenario scenario;
     private final List<TimelineStep> steps;
+    private final boolean doMembersChange;
 
     /** A look at a scenario's timeline. */
     public Conflicts(Scenario scenario) {
         this.scenario = scenario;
         this.steps = scenario.timeline();
+        this.doMembersChange =
+                steps.stream().map(TimelineStep::verb).anyMatch(Conflicts::changesMembers);
     }
 
     /** A note for each step that another one is in the way of. */
@@ -110,21 +112,13 @@ public final class Conflicts {
         if (target instanceof Target.Named named) {
             return Stream.of(named.node());
         }
-        if (steps.stream().map(TimelineStep::verb).anyMatch(Conflicts::changesMembers)) {
+        if (doMembersChange) {
             return Stream.empty();
         }
         return scenario.clusters().stream()
                 .flatMap(cluster -> cluster.founders().stream()
-                        .filter(node -> target instanceof Target.OfPlace place
-                                ? node.isIn(place)
-                                : isAllOf(cluster, target))
+                        .filter(node -> node.isMeantBy(target, scenario.fullName(cluster, "")))
                         .map(node -> scenario.fullName(cluster, node.name())));
-    }
-
-    private static boolean isAllOf(ClusterSpec cluster, Target target) {
-        return target instanceof Target.Group group
-                && group.kind() == Target.GroupKind.ALL_NODES
-                && (group.cluster().isEmpty() || group.cluster().equals(cluster.name()));
     }
 
     private static boolean changesMembers(Verb verb) {
