@@ -10,7 +10,8 @@ import java.util.OptionalLong;
  * @param action what it did
  * @param label for people, with the nodes it came down to: {@code drain n3}
  * @param sides the machines that it came down to, of nodes and of clients: one list, or one for
- *     each side of a fault of links; none when it names no machine or found nobody
+ *     each side of a fault of links, or for where a node moves from and to; none when it names no
+ *     machine or found nobody
  * @param lasting whether it is a fault or operation with a beginning and an end, drawn as a band;
  *     else a moment
  * @param fromNanos when it began
