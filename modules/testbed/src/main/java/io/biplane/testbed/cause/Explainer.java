@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.LongFunction;
 
 /**
  * Says why operations took long: picks the slowest of each phase and the one that stood through
@@ -85,14 +85,17 @@ public final class Explainer {
         List<Outage> outages = new ArrayList<>();
         byLoad.forEach((load, ofLoad) -> Silences.outages(ofLoad, endNanos)
                 .forEach(silence -> outages.add(new Outage(
-                        load,
-                        silence.fromNanos(),
-                        silence.untilNanos(),
-                        witness(load, silence)
-                                .map(witness -> ofAll(witness, silence))
-                                .orElse(List.of())))));
+                        load, silence.fromNanos(), silence.untilNanos(), why(load, silence)))));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
         return outages;
+    }
+
+    private List<Cause> why(String load, Silences.Silence silence) {
+        LongFunction<List<Cause>> upTo = until -> {
+            Silences.Silence part = new Silences.Silence(silence.fromNanos(), until);
+            return witness(load, part).map(witness -> ofAll(witness, part)).orElse(List.of());
+        };
+        return Chains.fromTheStart(upTo.apply(silence.untilNanos()), silence.fromNanos(), upTo);
     }
 
     /**
@@ -113,15 +116,12 @@ public final class Explainer {
         List<Cause> other = witness(seen.load(), new Silences.Silence(middle, middle + 1))
                 .map(second -> beforeAll(second, silence))
                 .orElse(List.of());
-        if (other.stream()
-                .noneMatch(cause -> cause.kind() == Cause.Kind.STEP && !chain.contains(cause))) {
+        if (!Chains.addsStep(other, chain)) {
             return chain;
         }
-        boolean isLater = middle > seen.dueAtNanos();
-        return Stream.of(isLater ? chain : other, isLater ? other : chain)
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        return middle > seen.dueAtNanos()
+                ? Chains.inTurn(chain, other)
+                : Chains.inTurn(other, chain);
     }
 
     /** That operations wait for each other is what an outage is, and not why it is. */

@@ -50,7 +50,11 @@ public final class Reasons {
 
     /** Why an operation took as long as it did; empty when it was not slow or nothing is known. */
     public List<Cause> of(OperationPath path) {
-        return within(path, path.operation().dueAtNanos(), path.operation().doneAtNanos());
+        long due = path.operation().dueAtNanos();
+        return Chains.fromTheStart(
+                within(path, due, path.operation().doneAtNanos()),
+                due,
+                until -> within(path, due, until));
     }
 
     /** Why an operation waited in a stretch: what was over before, or came later, is no reason. */
@@ -398,14 +402,21 @@ public final class Reasons {
                 one(step, usual, (isBusy ? waited(usual) : "requests took long on ") + host));
         // Who waits for an answer knows of its own messages; others of that machine may be lost,
         // too.
-        troubles.loss(step.host(), host, step.fromNanos(), step.untilNanos())
+        String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
+        boolean isOnTheWay = usual == Kind.NETWORK;
+        troubles.loss(asking, host, step.fromNanos(), step.untilNanos())
                 // It may have been sent before the stretch that is asked about.
                 .or(() -> troubles.lastLoss(step.host(), host, step.fromNanos())
                         .filter(lost -> step.part() == Part.SEND))
                 .or(() -> troubles.loss(host, step.fromNanos(), step.untilNanos()))
                 .ifPresentOrElse(
                         lost -> chain.addAll(lostBetween(lost, host)),
-                        () -> troubles.step(step.host(), host, step.fromNanos(), step.untilNanos())
+                        () -> troubles.step(
+                                        asking,
+                                        host,
+                                        isOnTheWay,
+                                        step.fromNanos(),
+                                        step.untilNanos())
                                 .ifPresent(chain::add));
         return chain;
     }

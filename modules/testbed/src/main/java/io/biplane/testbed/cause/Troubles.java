@@ -51,6 +51,11 @@ public record Troubles(
     /** A process that was down has had other leases since; a SQL server renews none. */
     private static final Set<Kind> HINDRANCES = EnumSet.of(Kind.PAUSE, Kind.DISK, Kind.PROCESSOR);
 
+    private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
+
+    /** So long a message may be under way when a fault meets it. Source: Linux's least timeout. */
+    private static final long UNDER_WAY_NANOS = 200_000_000L;
+
     public Troubles {
         steps = List.copyOf(steps);
         lanes = List.copyOf(lanes);
@@ -165,8 +170,8 @@ public record Troubles(
      * and whatever they seem to wait for is not to blame. Empty when they did not.
      */
     List<Cause> standstill(long from, long until, double share) {
-        return load.stream()
-                .flatMap(asking -> facts.conditions(Loads.hostOf(asking), from, until).stream())
+        return clients().stream()
+                .flatMap(asking -> facts.conditions(asking, from, until).stream())
                 .filter(still -> still.nanosWithin(from, until) >= (until - from) * share)
                 .findFirst()
                 .map(this::standstill)
@@ -177,9 +182,13 @@ public record Troubles(
         long at = still.fromNanos();
         List<Cause> chain = new ArrayList<>(
                 List.of(new Cause(still.kind(), at, "the clients " + still.since())));
-        last(Loads.hostOf(load.orElseThrow()), at, at, Subject.PROCESSOR::equals)
-                .ifPresent(chain::add);
+        last(clients().orElseThrow(), at, at, Subject.PROCESSOR::equals).ifPresent(chain::add);
         return chain;
+    }
+
+    /** The machine of those who ask. */
+    Optional<String> clients() {
+        return load.map(Loads::hostOf);
     }
 
     /** All nodes of the cluster. */
@@ -210,7 +219,22 @@ public record Troubles(
 
     /** What is first lost when a wait is over has not caused it. */
     private Stream<Losses.Stretch> lossesBefore(long from, long until) {
-        return losses.between(from, Math.max(from, until - 1)).stream();
+        return losses.between(from, Math.max(from, until - 1)).stream()
+                .map(lost -> sinceItsStep(lost, Math.min(until, from + UNDER_WAY_NANOS)));
+    }
+
+    /**
+     * Faults that follow each other closely make one stretch: its part from the last of them on
+     * that began by an instant and while none before it was in force.
+     */
+    private Losses.Stretch sinceItsStep(Losses.Stretch lost, long by) {
+        long since = losing(lost)
+                .mapToLong(FaultWindow::fromNanos)
+                .filter(at -> at <= Math.min(by, lost.untilNanos()))
+                .filter(at -> latest(losing(lost), at - 1, at - 1).isEmpty())
+                .reduce(lost.fromNanos(), Math::max);
+        return new Losses.Stretch(
+                lost.from(), lost.to(), lost.rule(), since, lost.untilNanos(), lost.count());
     }
 
     /** The stretch in which most messages from or to a machine were lost. */
@@ -344,9 +368,18 @@ public record Troubles(
                 .map(Troubles::cause);
     }
 
-    /** The last step in force in a stretch that names a machine, or the way to it. */
-    Optional<Cause> step(String asking, String host, long from, long until) {
-        return latest(Stream.concat(naming(host), ofClients(asking, host)), from, until)
+    /**
+     * The last step in force in a stretch that lies between two machines, or else names the one
+     * that is asked.
+     *
+     * @param isOnTheWay whether a message was waited for; else what lies between them comes last
+     */
+    Optional<Cause> step(String asking, String host, boolean isOnTheWay, long from, long until) {
+        Stream<FaultWindow> between = steps.stream()
+                .filter(step -> WAYS.contains(step.action().subject()))
+                .filter(step -> step.isBetween(asking, host));
+        return latest(isOnTheWay ? between : naming(host), from, until)
+                .or(() -> latest(isOnTheWay ? naming(host) : ofClients(asking, host), from, until))
                 .map(Troubles::cause);
     }
 
