@@ -4,9 +4,12 @@ import akka.actor.typed.ActorRef;
 
 import io.biplane.kernel.trace.TraceName;
 
+import java.util.List;
+
 /**
  * A process's hand on the network: messages to named services on other hosts, in order per pair of
- * hosts, at most once. What the network loses is sent again until the connection breaks.
+ * hosts, at most once. What the network loses is sent again until the connection breaks. A host
+ * with a connection for each session keeps the order only of what goes to one actor.
  *
  * <p>An {@link ActorRef} of another host, received in a message as a {@code replyTo}, may simply be
  * told: the runtime routes it over the same simulated links, with the same faults. It is bound to
@@ -64,13 +67,38 @@ public interface Transport {
     void onPeerLost(ActorRef<PeerLost> listener);
 
     /**
-     * A peer's end of all connections is gone.
+     * A peer's end of connections is gone.
      *
      * @param host the peer
      * @param service the refused service, or empty when it concerns the whole process
      * @param mayLive whether only the connection is over: the process may still work on what it was
      *     told
+     * @param sessions which are over, where each has a connection of its own; else all
      */
     @TraceName("transport.peer-lost")
-    record PeerLost(String host, String service, boolean mayLive) {}
+    record PeerLost(String host, String service, boolean mayLive, Sessions sessions) {
+        /** Of all connections with the peer. */
+        public PeerLost(String host, String service, boolean mayLive) {
+            this(host, service, mayLive, Sessions.ALL);
+        }
+    }
+
+    /**
+     * Some of the sessions with a peer, each known by the actor at the peer's end.
+     *
+     * @param isAllBut whether those are meant that are not named
+     */
+    record Sessions(boolean isAllBut, List<ActorRef<?>> named) {
+        /** Without exception. */
+        public static final Sessions ALL = new Sessions(true, List.of());
+
+        public Sessions {
+            named = List.copyOf(named);
+        }
+
+        /** Whether the session with that actor is among them. */
+        public boolean include(ActorRef<?> peer) {
+            return named.contains(peer) != isAllBut;
+        }
+    }
 }

@@ -1,12 +1,17 @@
 package io.biplane.kernel.network;
 
+import akka.actor.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+
 import io.biplane.kernel.host.ConnectionPolicy;
 import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.Transport.PeerLost;
+import io.biplane.kernel.host.Transport.Sessions;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.wire.WireWriter;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -135,9 +140,26 @@ final class Connections {
     }
 
     /** The connection is over for {@code process}, and what it has not got across is lost. */
-    void forget(Peer process, Peer peer) {
+    private void forget(Peer process, Peer peer) {
         process.disconnect(peer);
         network.link(process.endpoint(), peer.endpoint()).reset();
+    }
+
+    /**
+     * A reset or a refusal reaches {@code reader}. Sessions that were forgotten on the way hear
+     * nothing of it.
+     *
+     * @param over the process with which its connection is over; empty for a refusal
+     */
+    void wasReset(Peer reader, Endpoint other, String service, Optional<Peer> over) {
+        Link link = network.link(reader.endpoint(), other);
+        if (over.isPresent()) {
+            reader.disconnect(over.get());
+            link.resetButForgotten();
+        }
+        boolean mayLive = over.isPresent() && over.get().isAlive();
+        Sessions told = new Sessions(true, link.forgottenSessions());
+        reader.peerLost(new PeerLost(other.name(), service, mayLive, told));
     }
 
     /** A process died while its machine stays up: every peer it spoke with gets a reset. */
@@ -195,6 +217,12 @@ final class Connections {
         } else {
             from.peerLost(new PeerLost(to.name(), "", true));
         }
+    }
+
+    /** The same of one session, while others go on. */
+    void timedOut(Peer from, Endpoint to, ActorRef receiver) {
+        Sessions one = new Sessions(false, List.of(Adapter.toTyped(receiver)));
+        from.peerLost(new PeerLost(to.name(), "", true, one));
     }
 
     /** How long {@code from} waits for an acknowledgement. */

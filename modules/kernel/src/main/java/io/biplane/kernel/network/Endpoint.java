@@ -57,7 +57,7 @@ public final class Endpoint {
     /**
      * Its processes have a connection for each session, as a driver has, and not one for each peer.
      * Each message between it and a service is the first of a new connection, and what goes to one
-     * actor shares one: what one connection has lost holds up no other. To be said before anything
+     * actor shares one: what is lost or late in one holds up no other. To be said before anything
      * is sent.
      */
     public void connectPerSession() {

@@ -1,6 +1,7 @@
 package io.biplane.kernel.network;
 
 import akka.actor.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.base.random.Streams;
@@ -9,9 +10,12 @@ import io.biplane.kernel.trace.Hashes;
 import io.biplane.kernel.trace.TraceEvent;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * One directed link: its specification, its stream of draws, its connections, and what is on its
@@ -33,10 +37,24 @@ final class Link {
     private final Map<ActorRef, TcpSender> sessions = new LinkedHashMap<>();
     /** There, of connections that are being made, oldest first; a clear last one serves again. */
     private final ArrayDeque<TcpSender> dials = new ArrayDeque<>();
-    // State of the wire: three instants and the specification in force.
+    /** Of all that keeps its order, whatever its connection. */
+    private final LastArrival last = new LastArrival();
+    /** Of sessions, had no rule delayed anything. */
+    private final LastArrival undelayed = new LastArrival();
+
     private LinkSpec spec;
     private long sendingUntilNanos;
-    private long lastArrivalNanos;
+
+    /** When the last of some messages arrives. */
+    static final class LastArrival {
+        private long atNanos;
+
+        /** When one more arrives that would by itself arrive then. */
+        long behind(long arrivesAtNanos) {
+            atNanos = Math.max(atNanos, arrivesAtNanos);
+            return atNanos;
+        }
+    }
 
     /** A link that has carried nothing yet. */
     Link(Network network, Endpoint from, Endpoint to, LinkSpec spec, Streams streams) {
@@ -73,10 +91,15 @@ final class Link {
 
     /** The connection that a packet travels over. */
     TcpSender tcp(Packet packet) {
-        return isPerSession() ? packet.ownConnection(this).orElse(tcp) : tcp;
+        if (!isPerSession()) {
+            return tcp;
+        }
+        return packet.service().isEmpty()
+                ? packet.receiver().map(this::session).orElse(tcp)
+                : dial();
     }
 
-    TcpSender session(ActorRef receiver) {
+    private TcpSender session(ActorRef receiver) {
         TcpSender known = sessions.get(receiver);
         if (known != null) {
             return known;
@@ -92,7 +115,7 @@ final class Link {
         return receiver.isTerminated() && connection.isClear();
     }
 
-    TcpSender dial() {
+    private TcpSender dial() {
         if (dials.isEmpty() || !dials.peekLast().isClear()) {
             while (!dials.isEmpty() && dials.peekFirst().isClear()) {
                 dials.pollFirst();
@@ -125,11 +148,33 @@ final class Link {
 
     /** All its connections are over, and what was not acknowledged is lost. */
     void reset() {
+        reset(session -> true);
+    }
+
+    /** The same by a word of the other end, which does not get to forgotten sessions. */
+    void resetButForgotten() {
+        reset(session -> !session.isForgotten());
+    }
+
+    private void reset(Predicate<TcpSender> isOver) {
         network.dropWaiting(this);
         tcp.reset();
-        sessions.values().forEach(TcpSender::reset);
-        sessions.clear();
+        sessions.values().stream().filter(isOver).forEach(TcpSender::reset);
+        long nowNanos = network.loop().nowNanos();
+        sessions.values()
+                .removeIf(session -> session.isClear() && session.last().atNanos <= nowNanos);
         dials.forEach(TcpSender::reset);
+    }
+
+    /** The actors to which what is sent vanishes. */
+    List<akka.actor.typed.ActorRef<?>> forgottenSessions() {
+        List<akka.actor.typed.ActorRef<?>> forgotten = new ArrayList<>();
+        sessions.forEach((receiver, session) -> {
+            if (session.isForgotten()) {
+                forgotten.add(Adapter.toTyped(receiver));
+            }
+        });
+        return forgotten;
     }
 
     void spec(LinkSpec changed) {
@@ -157,17 +202,35 @@ final class Link {
     }
 
     /** All of a message is on its way. */
-    void schedule(Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
-        long arrival = arrivesAtNanos;
-        if (passage.inOrder()) {
-            lastArrivalNanos = Math.max(arrivesAtNanos, lastArrivalNanos);
-            arrival = lastArrivalNanos;
-        }
+    void schedule(TcpSender over, Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
+        long arrival = passage.inOrder()
+                ? inOrder(over, arrivesAtNanos, passage.extraNanos())
+                : arrivesAtNanos;
         EventLoop loop = network.loop();
         long cause = loop.causes().now();
         trace(packet, "pass", arrival, traceWord);
         loop.at(arrival, packet);
         loop.causes().now(cause);
+    }
+
+    /**
+     * The wire keeps the order of all, but what a rule delays is overtaken by other sessions. What
+     * is of the whole process, such as its reset, comes behind the last words of all, and nothing
+     * overtakes it.
+     *
+     * @param extraNanos how much of its time a rule has added
+     */
+    private long inOrder(TcpSender over, long arrivesAtNanos, long extraNanos) {
+        if (over == tcp) {
+            return tcp.last().behind(last.behind(arrivesAtNanos));
+        }
+        long arrival = Math.max(
+                undelayed.behind(arrivesAtNanos - extraNanos) + extraNanos, tcp.last().atNanos);
+        if (over.isOfSession()) {
+            arrival = over.last().behind(arrival);
+        }
+        last.behind(arrival);
+        return arrival;
     }
 
     /** A message did not get through as it was sent; TCP may send it again. */
@@ -191,6 +254,8 @@ final class Link {
 
     /** New processes, new connection: what was sent before no longer holds anything up. */
     void reconnect() {
-        lastArrivalNanos = 0;
+        last.atNanos = 0;
+        undelayed.atNanos = 0;
+        tcp.last().atNanos = 0;
     }
 }

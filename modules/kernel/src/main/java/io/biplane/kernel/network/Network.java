@@ -455,12 +455,12 @@ public final class Network {
     /** Lets a message travel, by TCP where packets may be lost. */
     private void pass(Link link, Packet packet, TcpSender.Passage passage) {
         TcpSender tcp = link.tcp(packet);
-        if (tcp.isClear() && isWhole(link.from(), packet.to)) {
-            link.schedule(packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
-        } else if (!(packet instanceof Packet.Lost)) {
+        boolean isReset = packet instanceof Packet.Lost;
+        if (tcp.isClear() && isWhole(link.from(), packet.to)
+                || isReset && loss(link.from(), packet.to) < 1) {
+            link.schedule(tcp, packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
+        } else if (!isReset) {
             tcp.send(packet, passage, false);
-        } else if (loss(link.from(), packet.to) < 1) {
-            link.schedule(packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else {
             // Nobody sends a reset again: it answers what is.
             link.lost(packet, reason(link.from(), packet.to));

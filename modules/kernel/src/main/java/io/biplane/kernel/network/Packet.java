@@ -51,8 +51,8 @@ public abstract class Packet extends SimEvent {
         return "";
     }
 
-    /** Its connection on a link with one for each session; empty when it is of the process. */
-    Optional<TcpSender> ownConnection(Link link) {
+    /** The actor it is meant for; empty if none. */
+    Optional<ActorRef> receiver() {
         return Optional.empty();
     }
 
@@ -91,11 +91,6 @@ public abstract class Packet extends SimEvent {
         @Override
         void destination(WireWriter out) {
             out.service(service);
-        }
-
-        @Override
-        Optional<TcpSender> ownConnection(Link link) {
-            return Optional.of(link.dial());
         }
 
         @Override
@@ -160,8 +155,8 @@ public abstract class Packet extends SimEvent {
         }
 
         @Override
-        Optional<TcpSender> ownConnection(Link link) {
-            return Optional.of(link.session(receiver));
+        Optional<ActorRef> receiver() {
+            return Optional.of(receiver);
         }
 
         @Override
@@ -266,8 +261,8 @@ public abstract class Packet extends SimEvent {
         }
 
         @Override
-        Optional<TcpSender> ownConnection(Link link) {
-            return packet.ownConnection(link);
+        Optional<ActorRef> receiver() {
+            return packet.receiver();
         }
 
         @Override
@@ -378,9 +373,7 @@ public abstract class Packet extends SimEvent {
         public void fire() {
             boolean isNews = over.isEmpty() || reader.isConnectedTo(over.get());
             if (reader.isAlive() && to.isPowered() && isNews) {
-                over.ifPresent(peer -> network.connections().forget(reader, peer));
-                boolean mayLive = over.isPresent() && over.get().isAlive();
-                reader.peerLost(new PeerLost(host, service, mayLive));
+                network.connections().wasReset(reader, network.endpoint(host), service, over);
             }
         }
     }

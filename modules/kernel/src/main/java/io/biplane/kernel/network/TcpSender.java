@@ -35,7 +35,7 @@ final class TcpSender extends SimEvent {
     enum Of {
         /** All that two processes tell each other. */
         PROCESS,
-        /** One of several; what one has lost holds up no other. */
+        /** One of several; what is lost or late in one holds up no other. */
         SESSION,
         /** The same while it is being made. */
         DIAL
@@ -89,6 +89,8 @@ final class TcpSender extends SimEvent {
     /** In the order they were sent; empty exactly when the state is CLEAR. */
     private final ArrayDeque<Sent> unacknowledged = new ArrayDeque<>();
 
+    private final Link.LastArrival last = new Link.LastArrival();
+
     private State state = State.CLEAR;
     /** Whether what is sent over this connection vanishes, until there is another one. */
     private boolean isForgotten;
@@ -107,6 +109,14 @@ final class TcpSender extends SimEvent {
 
     static int segments(int bytes) {
         return Math.max(1, (bytes + SEGMENT_BYTES - 1) / SEGMENT_BYTES);
+    }
+
+    boolean isOfSession() {
+        return of == Of.SESSION;
+    }
+
+    Link.LastArrival last() {
+        return last;
     }
 
     /** Whether everything sent so far is acknowledged, and what is sent now travels. */
@@ -193,7 +203,7 @@ final class TcpSender extends SimEvent {
             }
             if (!sent.isHandedOver) {
                 sent.isHandedOver = true;
-                link.schedule(sent.packet, sent.passage, sent.arrivesAtNanos);
+                link.schedule(this, sent.packet, sent.passage, sent.arrivesAtNanos);
             }
         }
     }
@@ -234,19 +244,22 @@ final class TcpSender extends SimEvent {
         return sender.contact(to).isEmpty();
     }
 
-    /** Whether its silence says that the other process cannot be reached at all. */
-    private boolean isOfAll(Sent oldest) {
-        return switch (of) {
-            case PROCESS -> true;
-            case SESSION -> !isForgotten;
-            case DIAL -> isConnecting(oldest.packet.from);
-        };
+    /** Tells the sender. One of several connections takes no other with it. */
+    private void giveUp(Packet oldest) {
+        if (of == Of.SESSION) {
+            network.connections().timedOut(oldest.from, to, oldest.receiver().orElseThrow());
+        } else if (of == Of.PROCESS || isConnecting(oldest.from)) {
+            network.connections().timedOut(oldest.from, to);
+        }
+        reset();
     }
 
     private long patienceNanos(Sent oldest) {
-        return of == Of.DIAL
-                ? ConnectionTimeouts.LINUX.connectNanos()
-                : network.connections().patienceNanos(oldest.packet.from, to);
+        return switch (of) {
+            case PROCESS -> network.connections().patienceNanos(oldest.packet.from, to);
+            case SESSION -> ConnectionTimeouts.LINUX.unacknowledgedNanos();
+            case DIAL -> ConnectionTimeouts.LINUX.connectNanos();
+        };
     }
 
     private long delayNanos() {
@@ -259,10 +272,7 @@ final class TcpSender extends SimEvent {
         if (state == State.GAP) {
             sendMissing();
         } else if (network.loop().nowNanos() - oldest.sinceNanos >= patienceNanos(oldest)) {
-            if (isOfAll(oldest)) {
-                network.connections().timedOut(oldest.packet.from, to);
-            }
-            reset();
+            giveUp(oldest.packet);
         } else {
             timeouts++;
             boolean isHeard = transmit(oldest, 1);

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport.PeerLost;
 import io.biplane.kernel.host.WireMessage;
@@ -49,6 +50,9 @@ final class Connection {
      */
     private long patientUntilNanos;
 
+    /** Whether the node was asked for a session and has not answered. */
+    private boolean isAnswerDue;
+
     /** What happens to a connection; the client hands it on. */
     sealed interface Signal extends SqlClient.Command {}
 
@@ -76,6 +80,10 @@ final class Connection {
     /** A host is gone. */
     @TraceName("client-connection.lost")
     record Lost(PeerLost peer) implements Signal {}
+
+    /** For the relay of a login that was given up: no answer comes any more. */
+    @TraceName("client-connection.overdue")
+    private record Overdue() {}
 
     /** Where the connection stands: one owner object, all on the client's thread. */
     private static final class State {
@@ -117,11 +125,14 @@ final class Connection {
         return state.node;
     }
 
-    /** Whether it is about the node of the session, or of the try that is under way. */
+    /** Whether it is about the session, or the node of the try that is under way. */
     boolean concerns(PeerLost peer) {
         return state.relay.isPresent()
                 && peer.host().equals(state.node)
-                && (isReady() || peer.service().equals(ConnectProtocol.SERVICE));
+                && state.session
+                        .map(session ->
+                                peer.service().isEmpty() && peer.sessions().include(session))
+                        .orElse(peer.service().equals(ConnectProtocol.SERVICE));
     }
 
     /** Gives the session up, if there is one. */
@@ -131,7 +142,16 @@ final class Connection {
             state.session.get().tell(SessionProtocol.Close.INSTANCE);
         }
         state.session = Optional.empty();
-        state.relay.ifPresent(context::stop);
+        if (isAnswerDue) {
+            // The node may still make the session, which is closed when it says so.
+            context.scheduleOnce(
+                    Duration.ofNanos(ConnectionTimeouts.LINUX.connectNanos()),
+                    state.relay.orElseThrow(),
+                    new Overdue());
+        } else {
+            state.relay.ifPresent(context::stop);
+        }
+        isAnswerDue = false;
         state.relay = Optional.empty();
         state.attempt++;
         patientUntilNanos = 0;
@@ -171,6 +191,9 @@ final class Connection {
             greet(config.greetings().indexOf(greeted.step()) + 1);
         } else if (signal instanceof Answered answered && answered.attempt() == state.attempt) {
             return onAnswered(answered);
+        } else if (signal instanceof Answered late
+                && late.reply() instanceof ConnectProtocol.Connected unwanted) {
+            unwanted.session().tell(SessionProtocol.Close.INSTANCE);
         } else if (signal instanceof Again again
                 && again.attempt() == state.attempt
                 && !isReady()) {
@@ -204,10 +227,11 @@ final class Connection {
     /** The next round trip; behind the last greeting comes the session. */
     private void greet(int index) {
         ActorRef<Object> relay = state.relay.orElseThrow();
-        WireMessage next = index < config.greetings().size()
-                ? new ConnectProtocol.Greet(config.greetings().get(index), relay.narrow())
-                : ConnectProtocol.Connect.root(
-                        config.address(), config.name(), relay.narrow(), relay.narrow());
+        isAnswerDue = index == config.greetings().size();
+        WireMessage next = isAnswerDue
+                ? ConnectProtocol.Connect.root(
+                        config.address(), config.name(), relay.narrow(), relay.narrow())
+                : new ConnectProtocol.Greet(config.greetings().get(index), relay.narrow());
         services.transport().send(state.node, ConnectProtocol.SERVICE, next);
     }
 
@@ -230,11 +254,13 @@ final class Connection {
                     client.tell(new Told(attempt, event));
                     return Behaviors.same();
                 })
+                .onMessage(Overdue.class, overdue -> Behaviors.stopped())
                 .build();
     }
 
     private Optional<String> onAnswered(Answered answered) {
         patientUntilNanos = 0;
+        isAnswerDue = false;
         if (answered.reply() instanceof ConnectProtocol.Connected connected) {
             timers.cancel("connect");
             pause.reset();
