@@ -239,11 +239,8 @@ public final class Host {
         return begin(new HostFault.Pause());
     }
 
-    /** Ends every pause, as SIGCONT does; the trace tells it also when there was none. */
+    /** Ends every pause, as SIGCONT does. No effect when there is none. */
     public void resume() {
-        if (!cpu.isPaused()) {
-            loop.trace().fault(loop.nowNanos(), name, "host.resume", "");
-        }
         faults.endAll(HostFault.Pause.class);
     }
 
