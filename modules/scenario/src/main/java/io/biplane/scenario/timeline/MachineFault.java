@@ -19,6 +19,11 @@ public sealed interface MachineFault extends Verb
     }
 
     @Override
+    default boolean outlivesProcess() {
+        return !(this instanceof Pause || this instanceof StallActor);
+    }
+
+    @Override
     default String label(List<List<String>> names) {
         return labelled(names, ",");
     }

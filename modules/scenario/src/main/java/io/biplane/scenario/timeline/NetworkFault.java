@@ -8,6 +8,11 @@ import java.util.OptionalInt;
 /** Faults of links between machines. Each is a rule of the network, which ends alone. */
 public sealed interface NetworkFault extends Verb {
     @Override
+    default boolean outlivesProcess() {
+        return !(this instanceof DropConnections);
+    }
+
+    @Override
     default String label(List<List<String>> names) {
         return labelled(names, " | ");
     }

@@ -37,6 +37,11 @@ public sealed interface Verb
         return facts().effect();
     }
 
+    /** Whether it is done to machines or links, where a process that starts later meets it. */
+    default boolean outlivesProcess() {
+        return false;
+    }
+
     /** What it has to be refused with; empty: it has to succeed. */
     default Optional<Refusal> refusal() {
         return Optional.empty();

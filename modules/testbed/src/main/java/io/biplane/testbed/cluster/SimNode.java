@@ -41,6 +41,8 @@ public final class SimNode {
     private final List<Runnable> unanswered = new ArrayList<>();
     /** Who is told if the process ends itself over its disk. */
     private final List<Runnable> toldOfDisk = new ArrayList<>();
+    /** Who is told when the next process starts. */
+    private final List<Runnable> toldOfStart = new ArrayList<>();
 
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
@@ -214,6 +216,17 @@ public final class SimNode {
         cluster.observer().view(name()).refusal = "";
         forgetSelfEnd();
         process = Optional.of(cluster.bootProcess(this));
+        toldOfStart.forEach(Runnable::run);
+        toldOfStart.clear();
+    }
+
+    /** Tells {@code told} once: now if a process runs, else when the next one starts. */
+    public void whenRunning(Runnable told) {
+        if (isRunning()) {
+            told.run();
+        } else {
+            toldOfStart.add(told);
+        }
     }
 
     /**

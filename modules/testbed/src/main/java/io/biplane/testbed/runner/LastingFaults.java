@@ -15,6 +15,7 @@ import io.biplane.testbed.runner.step.Disruptions;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +36,9 @@ final class LastingFaults {
 
     /** By their ids, steps whose faults show only in a loss of power, and have met none. */
     private final Map<String, Firing> dormant = new TreeMap<>();
+
+    /** By their ids, what is still to be said of steps when their faults end. */
+    private final Map<String, Runnable> unjudged = new TreeMap<>();
 
     /** Over what nodes may end themselves while a fault lasts. */
     private enum Danger {
@@ -91,8 +95,18 @@ final class LastingFaults {
         began(firing, fault, Danger.NONE);
     }
 
-    /** The run is at its end: no power is lost any more. */
-    void powerStays() {
+    /** Has a step judged when its fault ends, or else the run. */
+    void atItsEnd(Firing firing, Runnable judge) {
+        unjudged.put(firing.step().id(), judge);
+    }
+
+    private void judge(String stepId) {
+        Optional.ofNullable(unjudged.remove(stepId)).ifPresent(Runnable::run);
+    }
+
+    /** The run is at its end: no power is lost any more, and no process meets a fault. */
+    void judgeAll() {
+        List.copyOf(unjudged.keySet()).forEach(this::judge);
         List.copyOf(dormant.values()).forEach(this::giveUp);
     }
 
@@ -213,6 +227,7 @@ final class LastingFaults {
     }
 
     private void ended(String stepId) {
+        judge(stepId);
         Lasting ended = lasting.remove(stepId);
         VerbExecutor.Progress progress = ended.firing().progress();
         if (ended.danger() == Danger.NONE) {

@@ -253,9 +253,9 @@ final class VerbExecutor {
         progress.complete();
     }
 
-    /** No step fires any more, so none takes a machine's power. */
+    /** No step fires any more, so none takes a machine's power or starts a node. */
     void lastStepHasFired() {
-        lasting.powerStays();
+        lasting.judgeAll();
     }
 
     /** Lets no step begin that still waits, and heals everything; for the end of a run. */
@@ -285,6 +285,26 @@ final class VerbExecutor {
         });
     }
 
+    /** That a node does not run is told of a fault of its machine when no process has met it. */
+    private void judgeEffect(Firing firing) {
+        Verb verb = firing.step().verb();
+        List<String> open =
+                new ArrayList<>(effects.reasons(verb, firing.sides(), SimNode::isRunning));
+        List<String> certain = verb.outlivesProcess()
+                ? effects.reasons(verb, firing.sides(), node -> true)
+                : List.copyOf(open);
+        certain.forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
+        open.removeAll(certain);
+        if (!open.isEmpty()) {
+            Predicate<SimNode> runs = effects.runsFromNowOn();
+            lasting.atItsEnd(
+                    firing,
+                    () -> effects.reasons(verb, firing.sides(), runs).stream()
+                            .filter(open::contains)
+                            .forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why)));
+        }
+    }
+
     private void act(Firing firing) {
         Verb verb = firing.step().verb();
         firing.progress().began(verb.label(firing.sides()), firing.machines(world.loads()));
@@ -293,8 +313,7 @@ final class VerbExecutor {
             firing.progress().complete();
             return;
         }
-        effects.reasons(verb, firing.sides())
-                .forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
+        judgeEffect(firing);
         lasting.overlapped(firing)
                 .forEach(other -> firing.missed(
                         StepOutcome.Ending.OVERLAPPED,

@@ -22,8 +22,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Says what a verb would do nothing to, as the clusters are now. */
@@ -48,6 +50,10 @@ public final class StepEffects {
 
     /** Why the verb does nothing to a node now; empty when it does something. */
     public Optional<String> idle(Verb verb, SimNode node) {
+        return idle(verb, node, SimNode::isRunning);
+    }
+
+    private Optional<String> idle(Verb verb, SimNode node, Predicate<SimNode> runs) {
         if (verb instanceof AdminVerb.TransferLease transfer) {
             return idle(transfer.range(), node, SimCluster::leaseholder, "the lease");
         }
@@ -68,7 +74,7 @@ public final class StepEffects {
         }
         // A machine without a process can still lose its power, with what was not synced.
         boolean isForProcess = verb.facts().fault() && !(verb instanceof ProcessVerb.PowerOff);
-        return when(isForProcess && !node.isRunning(), node.name() + " does not run");
+        return when(isForProcess && !runs.test(node), node.name() + " does not run");
     }
 
     private Optional<String> idle(
@@ -100,8 +106,9 @@ public final class StepEffects {
      * when none of a side is left: who says {@code all_nodes} means those there are.
      *
      * @param sides the machines that the verb's sides came down to, of nodes and of clients
+     * @param runs which nodes count as running
      */
-    public List<String> reasons(Verb verb, List<List<String>> sides) {
+    public List<String> reasons(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
         List<List<String>> names = withoutClients(sides);
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
@@ -118,7 +125,7 @@ public final class StepEffects {
                 if (!seen.add(name)) {
                     reasons.add(name + " stands on both sides");
                 }
-                Optional<String> why = idle(verb, clusters.node(name));
+                Optional<String> why = idle(verb, clusters.node(name), runs);
                 idleCount += why.isPresent() ? 1 : 0;
                 if (!(verb instanceof NetworkFault)
                         && isNamed(name, verb.sides().get(i))) {
@@ -127,11 +134,19 @@ public final class StepEffects {
             }
             if (idleCount == names.get(i).size()) {
                 own.clear();
-                names.get(i).forEach(name -> idle(verb, clusters.node(name)).ifPresent(own::add));
+                names.get(i)
+                        .forEach(name -> idle(verb, clusters.node(name), runs).ifPresent(own::add));
             }
             reasons.addAll(own);
         }
         return reasons;
+    }
+
+    /** Whether a node runs now, or has been started since; to be asked later. */
+    public Predicate<SimNode> runsFromNowOn() {
+        Set<String> ran = new TreeSet<>();
+        clusters.machines().forEach(node -> node.whenRunning(() -> ran.add(node.name())));
+        return node -> ran.contains(node.name());
     }
 
     /** The nodes of each side. */

@@ -95,16 +95,32 @@ public final class Conflicts {
                 String nodes = String.join(", ", met);
                 String since = " since step '" + earlier.id() + "' at "
                         + DurationText.print(((StepTrigger.At) earlier.trigger()).atNanos());
+                String back = met.size() == 1 ? ", until it is back" : ", until they are back";
+                String until = mayBeMetLater(step, earlier) ? back : "";
                 notes.add(new Note(
                         step.position(),
                         isDown
                                 ? "this does nothing to " + nodes
                                         + (met.size() == 1 ? ", which is down" : ", which are down")
-                                        + since
+                                        + since + until
                                 : "the disk of " + nodes + " has another fault" + since
                                         + ": what this one does cannot be told apart"));
             }
         }
+    }
+
+    /** Whether a node that an earlier step took down may be back while a fault lasts. */
+    private boolean mayBeMetLater(TimelineStep fault, TimelineStep earlier) {
+        return fault.verb().outlivesProcess()
+                && (endNanos(earlier) < endNanos(fault)
+                        || steps.stream().anyMatch(Conflicts::mayEndOthers));
+    }
+
+    /** Of a step at a fixed time that nothing else ends. */
+    private static long endNanos(TimelineStep step) {
+        return step.forNanos().isPresent()
+                ? ((StepTrigger.At) step.trigger()).atNanos() + step.forNanos().getAsLong()
+                : Long.MAX_VALUE;
     }
 
     /** Those that a target certainly means; none of a place where nodes may join or leave. */
