@@ -1,5 +1,6 @@
 package io.biplane.kvserver.invariant;
 
+import java.util.function.LongSupplier;
 import io.biplane.base.key.Timestamp;
 
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 public final class RunningClocks {
     private final Supplier<long[]> wallNanos;
     private final long maxOffsetNanos;
+    private final LongSupplier nowNanos;
 
     /**
      * The clocks of one cluster.
@@ -18,15 +20,21 @@ public final class RunningClocks {
      * @param wallNanos readings of the clocks of all nodes that run at this instant, in
      *     nanoseconds, in any order
      * @param maxOffsetNanos how far any two of them may be apart, in nanoseconds
+     * @param nowNanos the simulation's time
      */
-    public RunningClocks(Supplier<long[]> wallNanos, long maxOffsetNanos) {
+    public RunningClocks(Supplier<long[]> wallNanos, long maxOffsetNanos, LongSupplier nowNanos) {
+        this.nowNanos = nowNanos;
         this.wallNanos = wallNanos;
         this.maxOffsetNanos = maxOffsetNanos;
     }
 
     /** Clocks that always read the same. */
     public static RunningClocks alwaysAlike() {
-        return new RunningClocks(() -> new long[0], Long.MAX_VALUE);
+        return new RunningClocks(() -> new long[0], Long.MAX_VALUE, () -> 0);
+    }
+
+    long nowNanos() {
+        return nowNanos.getAsLong();
     }
 
     /** Whether any two clocks are within the max offset of each other. */

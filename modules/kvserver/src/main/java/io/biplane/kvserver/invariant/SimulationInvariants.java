@@ -59,9 +59,10 @@ public final class SimulationInvariants implements ReplicaObserver {
      * A range that two replicas served, or would have, while clocks were too far apart.
      *
      * @param told what happened, by what the range is called
+     * @param atNanos when, in the simulation's time
      * @param count of all such breaks, of which this is the first
      */
-    public record BeyondLimit(RangeId range, UnaryOperator<String> told, long count) {}
+    public record BeyondLimit(RangeId range, UnaryOperator<String> told, long atNanos, long count) {}
 
     /**
      * A watch that has seen nothing yet.
@@ -134,8 +135,8 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     private void breaksBeyondLimit(RangeId range, UnaryOperator<String> told) {
-        BeyondLimit first = beyondLimit.orElse(new BeyondLimit(range, told, 0));
-        beyondLimit = Optional.of(new BeyondLimit(first.range(), first.told(), first.count() + 1));
+        BeyondLimit first = beyondLimit.orElse(new BeyondLimit(range, told, clocks.nowNanos(), 0));
+        beyondLimit = Optional.of(new BeyondLimit(first.range(), first.told(), first.atNanos(), first.count() + 1));
     }
 
     private RangeWatch watch(RangeId range) {

@@ -45,7 +45,7 @@ class SimulationInvariantsTest {
 
     private final long[] walls = new long[3];
     private final SimulationInvariants watch = new SimulationInvariants(
-            node -> true, new RunningClocks(() -> walls.clone(), LIMIT_NANOS));
+            node -> true, new RunningClocks(() -> walls.clone(), LIMIT_NANOS, () -> 0));
 
     private void clocks(double first, double second, double third) {
         walls[0] = (long) (first * SECOND);

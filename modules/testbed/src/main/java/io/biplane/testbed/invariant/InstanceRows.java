@@ -32,17 +32,13 @@ final class InstanceRows {
 
     /** The highest that was written for each virtual cluster; it gets one when it is made. */
     private final Map<TenantId, ClusterVersion> active;
-    /** The first break; empty while there is none. */
-    private Optional<String> broken = Optional.empty();
+
+    private final FirstBreak broken;
 
     /** @param active versions at the start, the system's among them */
-    InstanceRows(Map<TenantId, ClusterVersion> active) {
+    InstanceRows(Map<TenantId, ClusterVersion> active, FirstBreak broken) {
+        this.broken = broken;
         this.active = new TreeMap<>(active);
-    }
-
-    /** The first break, in words. */
-    Optional<String> broken() {
-        return broken;
     }
 
     /** Hears of everything it needs from now on; of nothing when all have the newest form. */
@@ -77,12 +73,12 @@ final class InstanceRows {
                     owner,
                     ClusterVersion.parse(RowCodec.decodeOne(value)),
                     (known, written) -> known.isAtLeast(written) ? known : written);
-        } else if (broken.isEmpty() && SystemTables.sqlInstances(owner).contains(key)) {
-            broken = Optional.ofNullable(active.get(owner))
+        } else if (SystemTables.sqlInstances(owner).contains(key)) {
+            Optional.ofNullable(active.get(owner))
                     .filter(version -> !version.isAtLeast(DRAINING_COLUMN) && isNewer(value))
                     .map(version -> SystemTables.instanceOf(owner, key)
                             + " writes its row of sql_instances in the form of " + DRAINING_COLUMN
-                            + ", while " + version + " is active in " + owner);
+                            + ", while " + version + " is active in " + owner).ifPresent(broken::found);
         }
     }
 

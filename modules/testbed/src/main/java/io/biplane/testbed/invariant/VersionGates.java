@@ -11,7 +11,6 @@ import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.node.change.VersionStored;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -27,17 +26,13 @@ final class VersionGates {
 
     /** The highest that any node has written. */
     private ClusterVersion active;
-    /** The first break; empty while there is none. */
-    private Optional<String> broken = Optional.empty();
+
+    private final FirstBreak broken;
 
     /** @param active the system's version at the start */
-    VersionGates(ClusterVersion active) {
+    VersionGates(ClusterVersion active, FirstBreak broken) {
+        this.broken = broken;
         this.active = active;
-    }
-
-    /** The first break, in words. */
-    Optional<String> broken() {
-        return broken;
     }
 
     /** Hears of everything it needs from now on; of nothing when all gates are open. */
@@ -82,8 +77,8 @@ final class VersionGates {
     }
 
     private void require(ClusterVersion since, String what) {
-        if (broken.isEmpty() && !active.isAtLeast(since)) {
-            broken = Optional.of(
+        if (!active.isAtLeast(since)) {
+            broken.found(
                     what + ", which is of " + since + ", while " + active + " is active");
         }
     }

@@ -1,5 +1,7 @@
 package io.biplane.testbed.invariant;
 
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Trace;
@@ -37,25 +39,31 @@ public final class VersionOrder {
 
     private final VersionGates gates;
     private final InstanceRows instances;
-    /** The first break; empty while there is none. */
-    private String broken = "";
+    private final FirstBreak broken;
 
     /**
      * A watch over one cluster.
      *
      * @param active versions at the start, by virtual cluster, {@code system} among them
      * @param activeById the same by the numbers that keys have
+     * @param nowNanos the simulation's time
      */
     public VersionOrder(
-            Map<String, ClusterVersion> active, Map<TenantId, ClusterVersion> activeById) {
+            Map<String, ClusterVersion> active, Map<TenantId, ClusterVersion> activeById, LongSupplier nowNanos) {
+        this.broken = new FirstBreak(nowNanos);
         this.active = new TreeMap<>(active);
-        this.gates = new VersionGates(active.get(SYSTEM));
-        this.instances = new InstanceRows(activeById);
+        this.gates = new VersionGates(active.get(SYSTEM), broken);
+        this.instances = new InstanceRows(activeById, broken);
     }
 
     /** The first break, in words; empty while the order was kept. */
     public Optional<String> broken() {
-        return broken.isEmpty() ? gates.broken().or(instances::broken) : Optional.of(broken);
+        return broken.text();
+    }
+
+    /** When that was, in the simulation's time. */
+    public OptionalLong brokenAtNanos() {
+        return broken.atNanos();
     }
 
     /**
@@ -106,15 +114,12 @@ public final class VersionOrder {
     /** A virtual cluster's version was raised for good. */
     public void finalized(String virtualCluster, ClusterVersion version) {
         active.put(virtualCluster, version);
-        if (!broken.isEmpty()) {
-            return;
-        }
         if (!active.get(SYSTEM).isAtLeast(version)) {
-            broken = "a virtual cluster was finalized ahead of the system";
+            broken.found("a virtual cluster was finalized ahead of the system");
         } else if (virtualCluster.equals(SYSTEM)) {
             leftBehind(version)
-                    .ifPresent(name -> broken = "the system was finalized to " + version + ", and '"
-                            + name + "' at " + active.get(name) + " cannot follow");
+                    .ifPresent(name -> broken.found("the system was finalized to " + version + ", and '"
+                            + name + "' at " + active.get(name) + " cannot follow"));
         }
     }
 

@@ -134,6 +134,11 @@ public final class RunRecorder implements TraceListener {
         }
     }
 
+    /** An instant of the simulation as the run's time; negative in the set-up. */
+    public long sinceZero(long simulationNanos) {
+        return simulationNanos - span.zeroNanos();
+    }
+
     /** How often a version was finalized from the run's zero on. */
     public long finalizations() {
         return finalizations.values().stream().mapToLong(count -> count).sum();

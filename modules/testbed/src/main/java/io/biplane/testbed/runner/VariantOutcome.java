@@ -432,7 +432,7 @@ final class VariantOutcome {
                         "checked " + invariants.checkCount() + " times; left out " + times
                                 + ", as nothing is promised before its node ends itself" + first,
                         OptionalLong.empty())
-                : new Finding(Outcome.BROKEN, times + first, OptionalLong.empty());
+                : new Finding(Outcome.BROKEN, times + first, sinceZero(found.atNanos()));
     }
 
     /** What is compared once, at the end, beside what was watched all the time. */
@@ -452,13 +452,20 @@ final class VariantOutcome {
 
     private Finding versionOrder(World world) {
         return world.clusters().all().stream()
-                .flatMap(cluster -> cluster.versionOrder().broken().stream())
+                .map(SimCluster::versionOrder)
+                .filter(order -> order.broken().isPresent())
                 .findFirst()
-                .map(found -> new Finding(Outcome.BROKEN, found, OptionalLong.empty()))
+                .map(order -> new Finding(Outcome.BROKEN, order.broken().orElseThrow(), sinceZero(order.brokenAtNanos().orElseThrow())))
                 .orElseGet(() -> new Finding(
                         Outcome.HELD,
                         recorder.finalizations() + " finalizations",
                         OptionalLong.empty()));
+    }
+
+    /** Empty of what happened in the set-up. */
+    private OptionalLong sinceZero(long simulationNanos) {
+        long nanos = recorder.sinceZero(simulationNanos);
+        return nanos < 0 ? OptionalLong.empty() : OptionalLong.of(nanos);
     }
 
     private Finding history(Check check) {

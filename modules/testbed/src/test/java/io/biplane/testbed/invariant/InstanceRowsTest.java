@@ -23,7 +23,8 @@ class InstanceRowsTest {
     private static final ClusterVersion NEW = new ClusterVersion(24, 3);
     private static final TenantId MAIN = new TenantId(3);
 
-    private final InstanceRows rows = new InstanceRows(Map.of(TenantId.SYSTEM, OLD, MAIN, OLD));
+    private final FirstBreak broken = new FirstBreak(() -> 0);
+    private final InstanceRows rows = new InstanceRows(Map.of(TenantId.SYSTEM, OLD, MAIN, OLD), broken);
 
     private void version(TenantId tenant, ClusterVersion version) {
         rows.onRequest(new KvRequest.Put(
@@ -43,10 +44,10 @@ class InstanceRowsTest {
         version(TenantId.SYSTEM, NEW);
         row(TenantId.SYSTEM, NEW);
         row(MAIN, OLD);
-        assertThat(rows.broken()).isEmpty();
+        assertThat(broken.text()).isEmpty();
         row(MAIN, NEW);
         row(MAIN, OLD);
-        assertThat(rows.broken())
+        assertThat(broken.text())
                 .contains("n2 writes its row of sql_instances in the form of 24.3, while 24.1 is"
                         + " active in T3");
     }
@@ -59,9 +60,9 @@ class InstanceRowsTest {
         version(MAIN, OLD); // a write that comes late, and is refused
         version(new TenantId(id), OLD);
         row(MAIN, NEW);
-        assertThat(rows.broken()).isEmpty();
+        assertThat(broken.text()).isEmpty();
         row(new TenantId(id), NEW);
-        assertThat(rows.broken()).get().asString().endsWith("T" + id);
+        assertThat(broken.text()).get().asString().endsWith("T" + id);
     }
 
     @Test
@@ -71,6 +72,6 @@ class InstanceRowsTest {
         out.text("1");
         out.text("false");
         row(MAIN, out.toBytes());
-        assertThat(rows.broken()).isPresent();
+        assertThat(broken.text()).isPresent();
     }
 }

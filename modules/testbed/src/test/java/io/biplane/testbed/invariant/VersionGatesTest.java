@@ -20,7 +20,7 @@ import java.util.Map;
 class VersionGatesTest {
     private final Trace trace = new Trace(false);
     private final VersionOrder order =
-            new VersionOrder(Map.of("system", new ClusterVersion(23, 2)), Map.of());
+            new VersionOrder(Map.of("system", new ClusterVersion(23, 2)), Map.of(), () -> 0);
 
     VersionGatesTest() {
         order.watch(trace, host -> host.startsWith("n"));
