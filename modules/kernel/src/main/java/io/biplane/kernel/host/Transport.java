@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.kernel.trace.TraceName;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A process's hand on the network: messages to named services on other hosts, in order per pair of
@@ -57,6 +58,22 @@ public interface Transport {
 
     /** Ends the connection with the process at {@code host}, which has to ask for it anew. */
     void disconnect(String host);
+
+    /**
+     * Says that a session with an actor at {@code host} stands from now on, though nothing was sent
+     * to it yet: a firewall can forget it.
+     */
+    void opened(String host, ActorRef<?> peer);
+
+    /**
+     * Probes the connection of a session as TCP's keep-alive does; takes no time.
+     *
+     * @param peer the actor at its other end
+     * @return for how many nanoseconds nothing has got there; empty when the probe is answered,
+     *     when none is sent because data is still being sent again, and where sessions have no
+     *     connections of their own
+     */
+    OptionalLong probe(ActorRef<?> peer);
 
     /**
      * Registers an actor that wants to know when a peer this process spoke with is gone: its

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -113,6 +114,25 @@ final class Link {
     @SuppressWarnings("deprecation") // Death watch is for actors; the network is none.
     private static boolean isOver(ActorRef receiver, TcpSender connection) {
         return receiver.isTerminated() && connection.isClear();
+    }
+
+    void opened(ActorRef receiver) {
+        if (isPerSession()) {
+            session(receiver);
+        }
+    }
+
+    /** For how long nothing has got to an actor, if a probe is sent there and not answered. */
+    OptionalLong probe(ActorRef receiver) {
+        TcpSender session = sessions.get(receiver);
+        boolean isUnanswered = session != null
+                && session.isAcknowledged()
+                && (session.isForgotten()
+                        || network.loss(from, to) >= 1
+                        || network.loss(to, from) >= 1);
+        return isUnanswered
+                ? OptionalLong.of(Math.max(0, network.loop().nowNanos() - session.last().atNanos))
+                : OptionalLong.empty();
     }
 
     private TcpSender dial() {

@@ -28,6 +28,9 @@ import java.util.function.Function;
  * refused, and the sender learns of it over the same network.
  */
 public final class Network {
+    /** In the trace, why a message is lost whose connection was forgotten on the way. */
+    public static final String FORGOTTEN = "forgotten";
+
     private final EventLoop loop;
     private final Streams streams;
     private final Topology topology = new Topology();

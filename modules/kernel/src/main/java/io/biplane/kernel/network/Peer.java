@@ -8,7 +8,9 @@ import io.biplane.kernel.loop.EventLoop;
 import io.biplane.kernel.loop.LoopProcess;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A process as the network sees it: where it is plugged in, whom it spoke with, and how it takes
@@ -85,6 +87,19 @@ public abstract class Peer extends LoopProcess {
     protected final Optional<Peer> contact(Endpoint other) {
         int index = other.index();
         return index < contacts.length ? Optional.ofNullable(contacts[index]) : Optional.empty();
+    }
+
+    /** A session with an actor at {@code other} stands. */
+    protected final void opened(Network network, Endpoint other, ActorRef peer) {
+        network.link(endpoint, other).opened(peer);
+    }
+
+    /** See {@link io.biplane.kernel.host.Transport#probe}. */
+    protected final OptionalLong probe(Network network, ActorRef peer) {
+        return Arrays.stream(contacts)
+                .filter(Objects::nonNull)
+                .flatMapToLong(other -> network.link(endpoint, other.endpoint).probe(peer).stream())
+                .findFirst();
     }
 
     final boolean isConnectedTo(Peer other) {

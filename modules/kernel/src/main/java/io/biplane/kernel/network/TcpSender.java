@@ -53,6 +53,8 @@ final class TcpSender extends SimEvent {
         private final Packet packet;
         private final Passage passage;
         private final long sinceNanos;
+        /** Why it is not acknowledged at once, if it is not. */
+        private final String reason;
         /** Segments that the receiver has not got. */
         private int missing;
         /** When the last of them arrives; only told when none is missing. */
@@ -60,7 +62,8 @@ final class TcpSender extends SimEvent {
 
         private boolean isHandedOver;
 
-        Sent(Packet packet, Passage passage, long sinceNanos) {
+        Sent(Packet packet, Passage passage, long sinceNanos, String reason) {
+            this.reason = reason;
             this.packet = packet;
             this.passage = passage;
             this.sinceNanos = sinceNanos;
@@ -124,6 +127,10 @@ final class TcpSender extends SimEvent {
         return state == State.CLEAR && !isForgotten;
     }
 
+    boolean isAcknowledged() {
+        return state == State.CLEAR;
+    }
+
     /** Who passes packets on has forgotten this connection, and passes only those of another. */
     void forget() {
         isForgotten = true;
@@ -147,13 +154,13 @@ final class TcpSender extends SimEvent {
      * @param isLost whether all of it is lost this time, whatever the link does
      */
     void send(Packet packet, Passage passage, boolean isLost) {
-        Sent sent = new Sent(packet, passage, network.loop().nowNanos());
+        Sent sent = new Sent(
+                packet, passage, network.loop().nowNanos(), isLost ? passage.reason() : reason());
         boolean waits = timeouts > 0 || !unacknowledged.isEmpty() && isConnecting(packet.from);
         unacknowledged.add(sent);
         boolean isHeard = !waits && !isLost && transmit(sent, sent.missing);
         if (sent.missing > 0) {
-            String reason = isLost ? passage.reason() : network.reason(from, to);
-            link.lost(packet, reason);
+            link.lost(packet, sent.reason);
         }
         handOver();
         if (isHeard) {
@@ -161,6 +168,17 @@ final class TcpSender extends SimEvent {
         } else if (state == State.CLEAR) {
             await(State.SILENCE);
         }
+    }
+
+    /** What only waits behind a lost message is late for the same reason as that. */
+    private String reason() {
+        if (isForgotten) {
+            return Network.FORGOTTEN;
+        }
+        if (network.loss(from, to) > 0) {
+            return network.reason(from, to);
+        }
+        return unacknowledged.isEmpty() ? network.reason(to, from) : unacknowledged.peek().reason;
     }
 
     /**
@@ -252,6 +270,7 @@ final class TcpSender extends SimEvent {
             network.connections().timedOut(oldest.from, to);
         }
         reset();
+        isForgotten = of == Of.SESSION; // there is no other for the same two actors
     }
 
     private long patienceNanos(Sent oldest) {

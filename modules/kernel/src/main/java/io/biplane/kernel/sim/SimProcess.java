@@ -22,6 +22,7 @@ import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.Stage;
 import io.biplane.kernel.trace.StateChange;
 
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -138,6 +139,14 @@ final class SimProcess extends Peer implements HostServices {
 
     void disconnect(String host) {
         network.disconnect(this, network.endpoint(host));
+    }
+
+    void opened(String host, ActorRef peer) {
+        opened(network, network.endpoint(host), peer);
+    }
+
+    OptionalLong probe(ActorRef peer) {
+        return probe(network, peer);
     }
 
     private void sendPacket(Packet packet) {

@@ -1,6 +1,7 @@
 package io.biplane.kernel.sim;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
 
 import io.biplane.kernel.host.ConnectionPolicy;
 import io.biplane.kernel.host.Transport;
@@ -8,6 +9,7 @@ import io.biplane.kernel.host.WireMessage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** A process's hand on the simulated network. */
@@ -48,6 +50,16 @@ final class SimTransport implements Transport {
     @Override
     public void disconnect(String host) {
         process.disconnect(host);
+    }
+
+    @Override
+    public void opened(String host, ActorRef<?> peer) {
+        process.opened(host, Adapter.toClassic(peer));
+    }
+
+    @Override
+    public OptionalLong probe(ActorRef<?> peer) {
+        return process.probe(Adapter.toClassic(peer));
     }
 
     @Override

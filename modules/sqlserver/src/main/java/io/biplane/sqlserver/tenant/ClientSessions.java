@@ -45,6 +45,7 @@ final class ClientSessions {
     private final KvPort kv;
     private final SessionSetup sessionSetup;
     private final TreeMap<Long, ActorRef<SessionProtocol.Command>> open = new TreeMap<>();
+    private final KeepAlive keepAlive;
     private long lastId;
 
     ClientSessions(
@@ -58,6 +59,11 @@ final class ClientSessions {
         this.state = state;
         this.kv = kv;
         this.sessionSetup = sessionSetup;
+        this.keepAlive = new KeepAlive(setup.services().transport(), state);
+    }
+
+    KeepAlive keepAlive() {
+        return keepAlive;
     }
 
     int count() {
@@ -70,6 +76,7 @@ final class ClientSessions {
 
     void ended(long id) {
         open.remove(id);
+        keepAlive.ended(id);
     }
 
     /** Opens a session for a client that can prove its user, or says what proves one. */
@@ -165,6 +172,7 @@ final class ClientSessions {
                 context.spawn(SessionActor.create(sessionSetup, client), "session-" + id);
         context.watchWith(session, new TenantServerProtocol.SessionEnded(id));
         open.put(id, session);
+        keepAlive.opened(id, session, connect.events());
     }
 
     static void refuse(ConnectProtocol.ToServer request, String sqlState, String message) {

@@ -244,6 +244,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         repeat(TenantServerProtocol.Timer.HEARTBEAT, HEARTBEAT_INTERVAL);
         repeat(TenantServerProtocol.Timer.UPGRADE, UPGRADE_INTERVAL);
         timers.startSingleTimer(TenantServerProtocol.Timer.STATISTICS, statistics.untilNext());
+        timers.startSingleTimer(
+                TenantServerProtocol.Timer.KEEP_ALIVE, sessions.keepAlive().interval());
         instance.signOn();
         instance.gossip(false);
         parent.tell(new TenantServerProtocol.Serving(
@@ -286,6 +288,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             case STATISTICS -> {
                 statistics.run();
                 timers.startSingleTimer(timer, statistics.untilNext());
+            }
+            case KEEP_ALIVE -> {
+                sessions.keepAlive().probe();
+                timers.startSingleTimer(timer, sessions.keepAlive().interval());
             }
             case DRAIN -> {
                 return advanceDrain();

@@ -81,6 +81,7 @@ public final class TenantServerProtocol {
         HEARTBEAT,
         UPGRADE,
         STATISTICS,
+        KEEP_ALIVE,
         DRAIN
     }
 

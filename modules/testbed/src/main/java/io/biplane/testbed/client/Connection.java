@@ -265,6 +265,7 @@ final class Connection {
             timers.cancel("connect");
             pause.reset();
             state.session = Optional.of(connected.session());
+            services.transport().opened(state.node, connected.session());
             services.reached(ClientStage.CONNECTED, config.name(), state.node);
             if (!state.previousNode.isEmpty()) {
                 boolean moved = !state.previousNode.equals(state.node);

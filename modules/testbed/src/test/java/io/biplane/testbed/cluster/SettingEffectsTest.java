@@ -174,6 +174,31 @@ class SettingEffectsTest {
         }
     }
 
+    /** Between so many intervals as there are probes, and one more. */
+    @ParameterizedTest
+    @CsvSource({"10s, 3, 30, 41", "2s, 3, 6, 9", "2s, 1, 2, 5", "2s, 0, 18, 21"})
+    void the_session_of_a_client_that_is_cut_off_ends_after_its_probes(
+            String interval, String count, int stillSeconds, int goneSeconds) {
+        try (TestCluster test =
+                TestCluster.up(three(main().with("server.sql_tcp_keep_alive.interval", interval)
+                        .with("server.sql_tcp_keep_alive.count", count)))) {
+            for (String name : List.of("cut", "idle")) {
+                TestClient client = test.client(name);
+                test.sim.network().endpoint(name).connectPerSession();
+                client.connect("n1", "main");
+            }
+            test.runFor(1);
+            test.changes.clear();
+            test.sim.network().isolate("cut");
+            test.runFor(stillSeconds);
+            assertThat(test.changes("session.closed")).isEmpty();
+            test.runFor(goneSeconds - stillSeconds);
+            assertThat(test.changes("session.closed")).hasSize(1);
+            test.runFor(goneSeconds);
+            assertThat(test.changes("session.closed")).hasSize(1);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 3"})
     void users_are_read_once_or_for_each_client(String isCached, int reads) {
