@@ -1,8 +1,8 @@
 package io.biplane.kvserver.invariant;
 
-import java.util.function.LongSupplier;
 import io.biplane.base.key.Timestamp;
 
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**

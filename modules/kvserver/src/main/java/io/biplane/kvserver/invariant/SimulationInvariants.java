@@ -62,7 +62,8 @@ public final class SimulationInvariants implements ReplicaObserver {
      * @param atNanos when, in the simulation's time
      * @param count of all such breaks, of which this is the first
      */
-    public record BeyondLimit(RangeId range, UnaryOperator<String> told, long atNanos, long count) {}
+    public record BeyondLimit(
+            RangeId range, UnaryOperator<String> told, long atNanos, long count) {}
 
     /**
      * A watch that has seen nothing yet.
@@ -136,7 +137,8 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     private void breaksBeyondLimit(RangeId range, UnaryOperator<String> told) {
         BeyondLimit first = beyondLimit.orElse(new BeyondLimit(range, told, clocks.nowNanos(), 0));
-        beyondLimit = Optional.of(new BeyondLimit(first.range(), first.told(), first.atNanos(), first.count() + 1));
+        beyondLimit = Optional.of(
+                new BeyondLimit(first.range(), first.told(), first.atNanos(), first.count() + 1));
     }
 
     private RangeWatch watch(RangeId range) {

@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  * somebody had another.
  */
 final class LeaseReasons {
+    /** A node renews what its leases hang on about so often; less than that ends none. */
+    private static final long RENEWAL_NANOS = 1_000_000_000L;
+
     /**
      * A lease may end this long after what kept its holder from renewing it. Source: a liveness
      * record lives 6 s and is renewed every 3 s (docs/reference/operations.md §1).
@@ -197,24 +200,50 @@ final class LeaseReasons {
                 holder + " lost the support of its peers" + at + ", and its lease with it";
             default -> holder + "'s lease ran out" + at;
         };
-        Optional<Trouble> hindered =
-                troubles.hindrance(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos());
-        if (hindered.isPresent()) {
+        return lapsed(gap, what);
+    }
+
+    /** What lasts until a lease ends, and is enough to end it, comes before what does not. */
+    private List<Cause> lapsed(LeaseGap gap, String what) {
+        String holder = gap.holder();
+        long at = gap.fromNanos();
+        Optional<Trouble> hindered = troubles.hindrance(holder, at - BEFORE_EXPIRY_NANOS, at);
+        Optional<Losses.Stretch> lost = lostRenewals(gap);
+        List<Trouble> others = othersOut(gap);
+        boolean isCut = lost.filter(cut -> troubles.isCutAt(cut, at))
+                .filter(cut -> others.stream()
+                        .map(Trouble::host)
+                        .noneMatch(out -> out.equals(cut.from()) || out.equals(cut.to())))
+                .isPresent();
+        List<String> voters = troubles.votersBeside(holder, gap.range(), at);
+        boolean isAlone =
+                2 * others.stream().map(Trouble::host).filter(voters::contains).count()
+                        > voters.size();
+        boolean isGrave = hindered.filter(found -> found.touches(at - RENEWAL_NANOS, at))
+                .filter(found -> Math.min(troubles.delayNanos(found), found.nanosWithin(0, at))
+                        >= RENEWAL_NANOS)
+                .isPresent();
+        if (isGrave || hindered.isPresent() && !isCut && !isAlone) {
             Trouble found = hindered.get();
             Cause why = new Cause(found.kind(), found.fromNanos(), "it " + found.since());
             return troubles.withStep(because(what, why), holder);
         }
-        Optional<Losses.Stretch> lost = lostRenewals(gap);
-        if (lost.isPresent()) {
+        if (isCut || lost.isPresent() && !isAlone) {
             return troubles.withStep(because(what, whyLost(gap, lost.get())), holder, lost.get());
         }
-        List<Trouble> others = othersDown(gap);
-        return troubles.withStep(
-                whyUnheard(gap, others)
-                        .or(() -> wrongClock(gap))
-                        .map(why -> because(what, why))
-                        .orElse(new Cause(Kind.LEASE, gap.fromNanos(), what)),
-                others.isEmpty() ? holder : others.get(0).host());
+        if (others.isEmpty()) {
+            return troubles.withStep(
+                    wrongClock(gap)
+                            .map(why -> because(what, why))
+                            .orElse(new Cause(Kind.LEASE, at, what)),
+                    holder);
+        }
+        List<Cause> chain = List.of(because(what, whyUnheard(gap, others)));
+        for (Trouble out : others) {
+            List<Cause> own = troubles.withStep(out.host(), out);
+            chain = Chains.inTurn(chain, own.subList(1, own.size()));
+        }
+        return chain;
     }
 
     private static Cause because(String what, Cause why) {
@@ -222,32 +251,35 @@ final class LeaseReasons {
     }
 
     /**
-     * Nodes other than the holder whose processes were down when its lease ended, the first to go
-     * first.
+     * Nodes other than the holder whose processes were down or stood still when its lease ended,
+     * the first to go first.
      */
-    private List<Trouble> othersDown(LeaseGap gap) {
-        List<Trouble> down = new ArrayList<>();
+    private List<Trouble> othersOut(LeaseGap gap) {
+        long at = gap.fromNanos();
+        List<Trouble> out = new ArrayList<>();
         for (String node : troubles.nodes()) {
             if (!node.equals(gap.holder())) {
-                down(node, gap.fromNanos()).ifPresent(down::add);
+                down(node, at)
+                        .or(() -> troubles.facts()
+                                .condition(node, at, at, Kind.PAUSE)
+                                .filter(pause -> at - pause.fromNanos() >= RENEWAL_NANOS))
+                        .ifPresent(out::add);
             }
         }
-        down.sort(Comparator.comparingLong(Trouble::fromNanos));
-        return down;
+        out.sort(Comparator.comparingLong(Trouble::fromNanos));
+        return out;
     }
 
     /** Nothing is wrong with the holder: whoever has to agree to its lease is not there. */
-    private static Optional<Cause> whyUnheard(LeaseGap gap, List<Trouble> others) {
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
+    private static Cause whyUnheard(LeaseGap gap, List<Trouble> others) {
         String who = others.stream().map(Trouble::host).collect(Collectors.joining(", "));
-        return Optional.of(new Cause(
+        String down = others.size() == 1 ? " was down" : " were down";
+        boolean areDown = others.stream().allMatch(out -> out.kind() == Kind.PROCESS_DOWN);
+        return new Cause(
                 Kind.QUORUM,
                 others.get(0).fromNanos(),
                 (gap.kind().equals("epoch") ? "its heartbeats" : "its renewals")
-                        + " found no quorum while " + who
-                        + (others.size() == 1 ? " was down" : " were down")));
+                        + " found no quorum while " + who + (areDown ? down : " did not answer"));
     }
 
     /** Leases end by the clock: one that is wrong ends them too early. */
@@ -269,8 +301,10 @@ final class LeaseReasons {
         return troubles
                 .losses(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos())
                 .stream()
-                .max(Comparator.comparing((Losses.Stretch lost) ->
-                                lost.from().equals(judge) || lost.to().equals(judge))
+                .max(Comparator.comparing(
+                                (Losses.Stretch lost) -> troubles.isCutAt(lost, gap.fromNanos()))
+                        .thenComparing(
+                                lost -> lost.from().equals(judge) || lost.to().equals(judge))
                         .thenComparing(lost -> lost.from().equals(gap.holder()))
                         .thenComparing(Losses.Stretch::count));
     }

@@ -9,7 +9,6 @@ import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.OperationPath.Holder;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
-import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ public final class Reasons {
 
     private final Troubles troubles;
     private final LeaseReasons leases;
+    private final MachineReasons machines;
 
     /** Reasons in one run. */
     public Reasons(Troubles troubles, long endNanos) {
@@ -46,6 +46,7 @@ public final class Reasons {
     private Reasons(Troubles troubles, LeaseReasons leases) {
         this.troubles = troubles;
         this.leases = leases;
+        this.machines = new MachineReasons(troubles);
     }
 
     /** Why an operation took as long as it did; empty when it was not slow or nothing is known. */
@@ -99,7 +100,9 @@ public final class Reasons {
         }
         if (gap.isPresent() && gap.get().holder().equals(machine(most))) {
             chain.add(new Cause(
-                    Kind.NETWORK, most.fromNanos(), waited(Kind.NETWORK) + machine(most)));
+                    Kind.NETWORK,
+                    most.fromNanos(),
+                    MachineReasons.waited(Kind.NETWORK) + machine(most)));
             chain.addAll(leases.end(gap.get()));
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
@@ -215,8 +218,8 @@ public final class Reasons {
                 ? List.of(new Cause(
                         Kind.NETWORK,
                         due,
-                        waited(Kind.NETWORK) + gap.holder() + ", which held the lease of "
-                                + gap.range()))
+                        MachineReasons.waited(Kind.NETWORK) + gap.holder()
+                                + ", which held the lease of " + gap.range()))
                 : List.of();
     }
 
@@ -233,15 +236,15 @@ public final class Reasons {
 
     private List<Cause> ofStep(Step step) {
         return switch (step.part()) {
-            case READ, SYNC -> ofMachine(step, Kind.DISK);
+            case READ, SYNC -> machines.of(step, Kind.DISK);
             case PROPOSE -> propose(step);
-            case PROCESSOR, SESSION, FLOW, EVALUATE -> ofMachine(step, Kind.PROCESSOR);
+            case PROCESSOR, SESSION, FLOW, EVALUATE -> machines.of(step, Kind.PROCESSOR);
             case ROUTE -> lookup(step);
             case ASK ->
-                ofMachine(step, step.about().equals(step.host()) ? Kind.PROCESSOR : Kind.NETWORK);
-            case SEND, HELP, RESULT, ANSWER -> ofMachine(step, Kind.NETWORK);
+                machines.of(step, step.about().equals(step.host()) ? Kind.PROCESSOR : Kind.NETWORK);
+            case SEND, HELP, RESULT, ANSWER -> machines.of(step, Kind.NETWORK);
             case CONNECT -> connect(step);
-            case QUORUM -> quorum(step);
+            case QUORUM -> machines.quorum(step);
             case LATCH -> latch(step);
             case REFUSED -> refused(step);
             case LEASE -> onItsWay(step);
@@ -256,7 +259,7 @@ public final class Reasons {
                 .filter(none ->
                         none.nanosWithin(step.fromNanos(), step.untilNanos()) >= step.nanos() / 2)
                 .map(this::unchecked)
-                .orElseGet(() -> ofMachine(step, Kind.SESSION));
+                .orElseGet(() -> machines.of(step, Kind.SESSION));
     }
 
     /** Whoever was down last left the load balancer without a node. */
@@ -276,9 +279,7 @@ public final class Reasons {
                                 .stream())
                 .filter(down -> down.kind() == Kind.PROCESS_DOWN || down.kind() == Kind.SERVICE)
                 .max(Comparator.comparingLong(Trouble::fromNanos))
-                .ifPresent(last -> chain.addAll(troubles.withStep(
-                        new Cause(last.kind(), last.fromNanos(), last.host() + " " + last.since()),
-                        last.host())));
+                .ifPresent(last -> chain.addAll(troubles.withStep(last.host(), last)));
         return chain;
     }
 
@@ -328,7 +329,7 @@ public final class Reasons {
                 holder + ", which held the lease of " + step.about()
                         + ", did not answer, and others refused the requests"));
         troubles.loss(holder, step.fromNanos(), step.untilNanos())
-                .ifPresent(lost -> chain.addAll(lostBetween(lost, holder)));
+                .ifPresent(lost -> chain.addAll(machines.lostBetween(lost, holder)));
         return chain;
     }
 
@@ -336,7 +337,7 @@ public final class Reasons {
     private List<Cause> propose(Step step) {
         Optional<String> leader = troubles.holder(Lane.Kind.LEADER, step.about(), step.fromNanos());
         if (leader.equals(Optional.of(step.host()))) {
-            return ofMachine(step, Kind.PROCESSOR);
+            return machines.of(step, Kind.PROCESSOR);
         }
         List<Cause> chain = new ArrayList<>(one(
                 step,
@@ -345,7 +346,7 @@ public final class Reasons {
                         + leader.map(node -> ", for " + node + ", which led its Raft group")
                                 .orElse(", while nobody led its Raft group")));
         troubles.loss(step.host(), step.fromNanos(), step.untilNanos())
-                .ifPresent(lost -> chain.addAll(lostBetween(lost, step.host())));
+                .ifPresent(lost -> chain.addAll(machines.lostBetween(lost, step.host())));
         return chain;
     }
 
@@ -373,102 +374,5 @@ public final class Reasons {
 
     private static List<Cause> one(Step step, Kind kind, String text) {
         return List.of(new Cause(kind, step.fromNanos(), text));
-    }
-
-    /**
-     * Something was wrong with a machine, or with the way to it; else it is said what was waited
-     * for.
-     */
-    private List<Cause> ofMachine(Step step, Kind usual) {
-        String host = machine(step);
-        if (host.isEmpty()) {
-            return one(step, usual, "clients had no session");
-        }
-        // Of all that may be wrong with a machine that does not answer, its end says most.
-        Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
-        Optional<Trouble> wrong = troubles.condition(host, step, preferred);
-        if (wrong.isPresent()) {
-            Trouble found = wrong.get();
-            List<Cause> chain = new ArrayList<>();
-            Kind waited = usual == Kind.SESSION ? usual : waitedFor(found.kind());
-            chain.add(new Cause(waited, step.fromNanos(), waited(waited) + host));
-            chain.addAll(troubles.withStep(
-                    new Cause(found.kind(), found.fromNanos(), "it " + found.since()), host));
-            return chain;
-        }
-        // Nothing is known to be wrong with it: what it worked on may have waited for others.
-        boolean isBusy = usual != Kind.PROCESSOR || step.part() == Part.PROCESSOR;
-        List<Cause> chain = new ArrayList<>(
-                one(step, usual, (isBusy ? waited(usual) : "requests took long on ") + host));
-        // Who waits for an answer knows of its own messages; others of that machine may be lost,
-        // too.
-        String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
-        boolean isOnTheWay = usual == Kind.NETWORK;
-        troubles.loss(asking, host, step.fromNanos(), step.untilNanos())
-                // It may have been sent before the stretch that is asked about.
-                .or(() -> troubles.lastLoss(step.host(), host, step.fromNanos())
-                        .filter(lost -> step.part() == Part.SEND))
-                .or(() -> troubles.loss(host, step.fromNanos(), step.untilNanos()))
-                .ifPresentOrElse(
-                        lost -> chain.addAll(lostBetween(lost, host)),
-                        () -> troubles.step(
-                                        asking,
-                                        host,
-                                        isOnTheWay,
-                                        step.fromNanos(),
-                                        step.untilNanos())
-                                .ifPresent(chain::add));
-        return chain;
-    }
-
-    /** What requests wait for while that is wrong with a machine. */
-    private static Kind waitedFor(Kind wrong) {
-        return switch (wrong) {
-            case PAUSE -> Kind.PROCESSOR;
-            case PROCESS_DOWN -> Kind.NETWORK;
-            default -> wrong;
-        };
-    }
-
-    private static String waited(Kind kind) {
-        return switch (kind) {
-            case DISK -> "writes waited for the disk of ";
-            case PROCESSOR -> "requests waited for the processors of ";
-            case SESSION -> "clients had no sessions on ";
-            default -> "requests waited for an answer of ";
-        };
-    }
-
-    /** @param host the one of the two that was waited for */
-    private List<Cause> lostBetween(Losses.Stretch lost, String host) {
-        Cause cause = new Cause(
-                Kind.NETWORK,
-                lost.fromNanos(),
-                "messages from " + lost.from() + " to " + lost.to() + " were lost from "
-                        + Troubles.seconds(lost.fromNanos()) + " on");
-        return troubles.withStep(cause, host, lost);
-    }
-
-    /**
-     * A write is durable on its leaseholder and waits for others: what is wrong with them, or
-     * between them and it.
-     */
-    private List<Cause> quorum(Step step) {
-        List<Cause> chain = new ArrayList<>(one(
-                step, Kind.QUORUM, "writes to " + step.about() + " waited for a second replica"));
-        Optional<Losses.Stretch> lost =
-                troubles.loss(step.host(), step.fromNanos(), step.untilNanos());
-        if (lost.isPresent()) {
-            chain.addAll(lostBetween(lost.get(), step.host()));
-            return chain;
-        }
-        for (String node : troubles.nodes()) {
-            if (!node.equals(step.host())) {
-                troubles.condition(node, step, Kind.DISK)
-                        .ifPresent(found -> chain.add(new Cause(
-                                found.kind(), found.fromNanos(), node + " " + found.since())));
-            }
-        }
-        return chain;
     }
 }

@@ -1,11 +1,13 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.scenario.timeline.MachineFault.StallActor;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.Subject;
 import io.biplane.testbed.result.Lane;
 
@@ -16,8 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,21 +37,11 @@ public record Troubles(
         List<Lane> lanes,
         Voters voters,
         Optional<String> load) {
-    /**
-     * A service that is stopped serves its open transactions for so long. Source:
-     * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.
-     */
-    private static final long STOPPING_NANOS_MAX = 11_000_000_000L;
-
-    /** Source: RFC 6298, 2.1; no connection waits longer before it first sends again. */
-    private static final long FIRST_TIMEOUT_NANOS = 1_000_000_000L;
-
-    private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
-
     /** A process that was down has had other leases since; a SQL server renews none. */
     private static final Set<Kind> HINDRANCES = EnumSet.of(Kind.PAUSE, Kind.DISK, Kind.PROCESSOR);
 
-    private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
+    /** A request meets a fault several times: on each way, or behind others. Our choice. */
+    private static final double GRAVE_SHARE = 0.1;
 
     /** So long a message may be under way when a fault meets it. Source: Linux's least timeout. */
     private static final long UNDER_WAY_NANOS = 200_000_000L;
@@ -71,6 +61,10 @@ public record Troubles(
         this(facts, losses, steps, lanes, voters, Optional.empty());
     }
 
+    private FaultWindows timeline() {
+        return new FaultWindows(steps);
+    }
+
     Troubles seenBy(String asking) {
         return new Troubles(facts, losses, steps, lanes, voters, Optional.of(asking));
     }
@@ -85,6 +79,47 @@ public record Troubles(
 
     /** The same for whoever waited in a step: those who ask a replica wait for no SQL server. */
     Optional<Trouble> condition(String host, OperationPath.Step step, Kind preferred) {
+        return first(conditions(host, step), preferred);
+    }
+
+    /** The same of those that can hold a request up for about as long as that step. */
+    Optional<Trouble> graveCondition(String host, OperationPath.Step step, Kind preferred) {
+        List<Trouble> all = conditions(host, step);
+        return first(all.stream().filter(found -> isGrave(found, all, step)).toList(), preferred);
+    }
+
+    /** Who has asked a process that ends may wait on when the next one runs. */
+    private boolean isGrave(Trouble found, List<Trouble> all, OperationPath.Step step) {
+        if (!HINDRANCES.contains(found.kind())) {
+            return true;
+        }
+        long nanos = all.stream()
+                .filter(alike -> alike.kind() == found.kind())
+                .mapToLong(alike -> alike.nanosWithin(step.fromNanos(), step.untilNanos()))
+                .sum();
+        return isEnough(Math.min(nanos, delayNanos(found)), step);
+    }
+
+    private static boolean isEnough(long delayNanos, OperationPath.Step step) {
+        return delayNanos >= step.nanos() * GRAVE_SHARE;
+    }
+
+    /** About how long it holds up one request; 0 for a part that is only busy. */
+    long delayNanos(Trouble found) {
+        return found.kind() == Kind.PAUSE
+                ? Action.STOPS
+                : FaultWindows.gravest(
+                                timeline()
+                                        .naming(
+                                                found.host(),
+                                                subjects(found.kind()).get(0)),
+                                found.fromNanos(),
+                                found.fromNanos())
+                        .map(step -> step.action().delayNanos())
+                        .orElse(0L);
+    }
+
+    private List<Trouble> conditions(String host, OperationPath.Step step) {
         List<Trouble> all = conditions(host, step.fromNanos(), step.untilNanos());
         boolean isOfReplica = switch (step.part()) {
             case EVALUATE, READ, SYNC, QUORUM -> true;
@@ -92,12 +127,12 @@ public record Troubles(
             default -> false;
         };
         all.removeIf(condition -> isOfReplica && condition.isOfServer());
-        return first(all, preferred);
+        return all;
     }
 
     /**
      * What keeps a machine that runs from renewing a lease; what lasts until the end before what
-     * was over by then.
+     * was over by then, and the gravest.
      */
     Optional<Trouble> hindrance(String host, long from, long until) {
         List<Trouble> all = conditions(host, from, until);
@@ -105,7 +140,11 @@ public record Troubles(
         List<Trouble> lasting = all.stream()
                 .filter(condition -> condition.touches(until, until))
                 .toList();
-        return first(lasting.isEmpty() ? all : lasting, Kind.PAUSE);
+        return (lasting.isEmpty() ? all : lasting)
+                .stream()
+                        .max(Comparator.comparingLong((Trouble found) ->
+                                        Math.min(delayNanos(found), found.nanosWithin(from, until)))
+                                .thenComparing(Trouble::fromNanos, Comparator.reverseOrder()));
     }
 
     private static Optional<Trouble> first(List<Trouble> all, Kind preferred) {
@@ -182,7 +221,7 @@ public record Troubles(
         long at = still.fromNanos();
         List<Cause> chain = new ArrayList<>(
                 List.of(new Cause(still.kind(), at, "the clients " + still.since())));
-        last(clients().orElseThrow(), at, at, Subject.PROCESSOR::equals).ifPresent(chain::add);
+        timeline().last(clients().orElseThrow(), at, at, Subject.PROCESSOR).ifPresent(chain::add);
         return chain;
     }
 
@@ -197,6 +236,13 @@ public record Troubles(
                 .filter(lane -> lane.kind() == Lane.Kind.NODE)
                 .map(Lane::subject)
                 .toList();
+    }
+
+    /** The voters of a range but one; all other nodes where they are not known. */
+    List<String> votersBeside(String node, String range, long at) {
+        List<String> known = voters.of(range, at);
+        return (known.isEmpty() ? nodes() : known)
+                .stream().filter(other -> !other.equals(node)).toList();
     }
 
     /** For how long of a stretch the load balancer had no node to send a load's clients to. */
@@ -214,34 +260,39 @@ public record Troubles(
         return losses.between(from, until).stream()
                 .filter(lost -> lost.from().equals(host) && nodes.contains(lost.to())
                         || lost.to().equals(host) && nodes.contains(lost.from()))
+                .map(lost -> timeline().sinceItsStep(lost, until))
                 .toList();
     }
 
     /** What is first lost when a wait is over has not caused it. */
     private Stream<Losses.Stretch> lossesBefore(long from, long until) {
         return losses.between(from, Math.max(from, until - 1)).stream()
-                .map(lost -> sinceItsStep(lost, Math.min(until, from + UNDER_WAY_NANOS)));
+                .map(lost ->
+                        timeline().sinceItsStep(lost, Math.min(until, from + UNDER_WAY_NANOS)));
     }
 
-    /**
-     * Faults that follow each other closely make one stretch: its part from the last of them on
-     * that began by an instant and while none before it was in force.
-     */
-    private Losses.Stretch sinceItsStep(Losses.Stretch lost, long by) {
-        long since = losing(lost)
-                .mapToLong(FaultWindow::fromNanos)
-                .filter(at -> at <= Math.min(by, lost.untilNanos()))
-                .filter(at -> latest(losing(lost), at - 1, at - 1).isEmpty())
-                .reduce(lost.fromNanos(), Math::max);
-        return new Losses.Stretch(
-                lost.from(), lost.to(), lost.rule(), since, lost.untilNanos(), lost.count());
+    private Comparator<Losses.Stretch> gravestLast() {
+        return Comparator.comparing(this::isCut).thenComparingLong(Losses.Stretch::count);
     }
 
-    /** The stretch in which most messages from or to a machine were lost. */
+    /** Whether a step let nothing pass there. */
+    boolean isCut(Losses.Stretch lost) {
+        return timeline()
+                .stepOf(lost)
+                .filter(step -> step.action().delayNanos() == Action.STOPS)
+                .isPresent();
+    }
+
+    /** Whether that step is still in force at an instant. */
+    boolean isCutAt(Losses.Stretch lost, long at) {
+        return isCut(lost) && FaultWindows.isInForce(timeline().stepOf(lost).orElseThrow(), at, at);
+    }
+
+    /** The stretch in which most messages from or to a machine were lost, cuts before the rest. */
     Optional<Losses.Stretch> loss(String host, long from, long until) {
         return lossesBefore(from, until)
                 .filter(lost -> lost.from().equals(host) || lost.to().equals(host))
-                .max(Comparator.comparingLong(Losses.Stretch::count));
+                .max(gravestLast());
     }
 
     /** The same of one pair of machines, whoever sent. */
@@ -249,7 +300,7 @@ public record Troubles(
         return lossesBefore(from, until)
                 .filter(lost -> lost.from().equals(one) && lost.to().equals(other)
                         || lost.from().equals(other) && lost.to().equals(one))
-                .max(Comparator.comparingLong(Losses.Stretch::count));
+                .max(gravestLast());
     }
 
     /**
@@ -258,18 +309,11 @@ public record Troubles(
      * as long as the fault has kept them.
      */
     Optional<Losses.Stretch> lastLoss(String from, String to, long before) {
-        return lossesBefore(0, before)
+        return losses.between(0, Math.max(0, before - 1)).stream()
                 .filter(lost -> lost.from().equals(from) && lost.to().equals(to))
                 .reduce((earlier, later) -> later)
-                .filter(lost -> before <= sentAgainAtNanos(lost));
-    }
-
-    private long sentAgainAtNanos(Losses.Stretch lost) {
-        long over = Stream.concat(naming(lost.to()), ofClients(lost.from(), lost.to()))
-                .filter(step -> isInForce(step, lost.fromNanos(), lost.fromNanos()))
-                .mapToLong(step -> step.endNanos(Long.MAX_VALUE / 4))
-                .reduce(lost.untilNanos(), Math::max);
-        return over + (over - lost.fromNanos()) + FIRST_TIMEOUT_NANOS;
+                .map(lost -> timeline().sinceItsStep(lost, before))
+                .filter(lost -> before <= timeline().sentAgainAtNanos(lost));
     }
 
     // ------------------------------------------------------------------ lanes
@@ -300,8 +344,8 @@ public record Troubles(
         List<Cause> chain = new ArrayList<>(List.of(cause));
         subjects(kind).stream()
                 .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
-                                ? statement(at)
-                                : last(host, at, at, subject::equals))
+                                ? timeline().statement(at)
+                                : timeline().last(host, at, at, subject))
                         .stream())
                 .findFirst()
                 .or(() -> lingering(kind, host, at))
@@ -309,12 +353,18 @@ public record Troubles(
         return chain;
     }
 
+    /** What was wrong with a machine, which is called so, and its step. */
+    List<Cause> withStep(String called, Trouble found) {
+        return withStep(
+                new Cause(found.kind(), found.fromNanos(), called + " " + found.since()),
+                found.host());
+    }
+
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
-        long at = cause.atNanos();
-        Optional<FaultWindow> own = latest(losing(lost), at, at).or(() -> forgetting(lost, at));
+        Optional<FaultWindow> own = timeline().stepOf(lost);
         if (own.isPresent()) {
-            return List.of(cause, cause(own.get()));
+            return List.of(cause, FaultWindows.cause(own.get()));
         }
         List<Cause> chain = withStep(cause, host);
         return chain.size() > 1
@@ -328,12 +378,13 @@ public record Troubles(
      */
     private Optional<Cause> lingering(Kind kind, String host, long at) {
         Subject subject = subjects(kind).get(0);
-        return naming(host)
+        return timeline()
+                .naming(host)
                 .filter(step -> kind == Kind.DISK || kind == Kind.NETWORK)
                 .filter(step -> step.action().subject() == subject && step.fromNanos() <= at)
                 .max(Comparator.comparingLong(FaultWindow::fromNanos))
                 .filter(step -> !step.lasting())
-                .map(Troubles::cause);
+                .map(FaultWindows::cause);
     }
 
     /** What a step acts on that brings such a cause about, the likeliest first. */
@@ -357,96 +408,42 @@ public record Troubles(
         };
     }
 
-    /** Who stops a service does it by a statement, which names no machine. */
-    private Optional<Cause> statement(long stoppedAtNanos) {
-        return steps.stream()
-                .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
-                        && STOP_SERVICE.matcher(step.label()).find()
-                        && step.fromNanos() <= stoppedAtNanos
-                        && step.fromNanos() >= stoppedAtNanos - STOPPING_NANOS_MAX)
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
-                .map(Troubles::cause);
+    /** A delay between two machines, or a stuck actor, that is enough to explain a wait. */
+    Optional<Cause> holdingUp(String asking, String host, OperationPath.Step wait) {
+        Stream<FaultWindow> stuck = timeline()
+                .naming(host)
+                .filter(step -> step.action().verb().equals(StallActor.FACTS.word()));
+        Stream<FaultWindow> slow = timeline()
+                .between(asking, host)
+                .filter(step -> step.action().delayNanos() < Action.STOPS);
+        return FaultWindows.gravest(Stream.concat(stuck, slow), wait.fromNanos(), wait.untilNanos())
+                .filter(step -> isEnough(step.action().delayNanos(), wait))
+                .map(FaultWindows::cause);
     }
 
     /**
-     * The last step in force in a stretch that lies between two machines, or else names the one
+     * The gravest step in force in a stretch that lies between two machines, or else names the one
      * that is asked.
      *
      * @param isOnTheWay whether a message was waited for; else what lies between them comes last
      */
     Optional<Cause> step(String asking, String host, boolean isOnTheWay, long from, long until) {
-        Stream<FaultWindow> between = steps.stream()
-                .filter(step -> WAYS.contains(step.action().subject()))
-                .filter(step -> step.isBetween(asking, host));
-        return latest(isOnTheWay ? between : naming(host), from, until)
-                .or(() -> latest(isOnTheWay ? naming(host) : ofClients(asking, host), from, until))
-                .map(Troubles::cause);
-    }
-
-    private Optional<Cause> last(String host, long from, long until, Predicate<Subject> subject) {
-        return latest(
-                        naming(host).filter(step -> subject.test(step.action().subject())),
+        return FaultWindows.gravest(
+                        isOnTheWay
+                                ? timeline().between(asking, host)
+                                : timeline().naming(host),
                         from,
                         until)
-                .map(Troubles::cause);
-    }
-
-    private static Optional<FaultWindow> latest(Stream<FaultWindow> among, long from, long until) {
-        return among.filter(step -> isInForce(step, from, until))
-                .max(Comparator.comparingLong(FaultWindow::fromNanos));
-    }
-
-    /** What only lies between clients and a node does nothing to that node. */
-    private Stream<FaultWindow> naming(String host) {
-        return steps.stream()
-                .filter(step -> step.machines().contains(host))
-                .filter(step -> Loads.isOfClients(host) || !isOfClientsAlone(step));
-    }
-
-    /** The steps that only lie between clients and nodes, and between these two among them. */
-    private Stream<FaultWindow> ofClients(String one, String other) {
-        return steps.stream().filter(step -> isOfClientsAlone(step) && step.isBetween(one, other));
-    }
-
-    /** The steps that can lose what one machine sends the other. */
-    private Stream<FaultWindow> losing(Losses.Stretch lost) {
-        return steps.stream()
-                .filter(step -> step.action().subject() == Subject.LINK)
-                .filter(step -> step.isBetween(lost.from(), lost.to()));
-    }
-
-    /** The last step that made their connections vanish, unless one of the two is out itself. */
-    private Optional<FaultWindow> forgetting(Losses.Stretch lost, long at) {
-        boolean isOut = Stream.concat(naming(lost.from()), naming(lost.to()))
-                .filter(step -> isInForce(step, at, at))
-                .map(step -> step.action().subject())
-                .anyMatch(subject -> subject == Subject.NODE || subject == Subject.PROCESSOR);
-        return losing(lost)
-                .filter(step -> !isOut && step.fromNanos() <= at)
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
-                .filter(step -> !step.lasting());
-    }
-
-    private static boolean isOfClientsAlone(FaultWindow step) {
-        return step.sides().size() == 2
-                && step.sides().stream()
-                        .anyMatch(side -> side.stream().allMatch(Loads::isOfClients));
+                .or(() -> FaultWindows.gravest(
+                        isOnTheWay ? timeline().naming(host) : timeline().ofClients(asking, host),
+                        from,
+                        until))
+                .map(FaultWindows::cause);
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */
     Optional<Long> clockStep(String host, long from, long until) {
-        return last(host, from, until, Subject.CLOCK::equals).map(Cause::atNanos);
-    }
-
-    private static boolean isInForce(FaultWindow step, long from, long until) {
-        return step.fromNanos() <= until && step.endNanos(Long.MAX_VALUE) >= from;
-    }
-
-    private static Cause cause(FaultWindow step) {
-        return new Cause(
-                Kind.STEP,
-                step.fromNanos(),
-                "that was the timeline's " + step.label() + " at " + seconds(step.fromNanos()));
+        return timeline().last(host, from, until, Subject.CLOCK).map(Cause::atNanos);
     }
 
     static String seconds(long nanos) {

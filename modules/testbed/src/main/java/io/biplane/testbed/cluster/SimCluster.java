@@ -86,9 +86,13 @@ public final class SimCluster {
         this.invariants = new SimulationInvariants(
                 id -> nodeOf(id).filter(SimNode::isRunning).isPresent(),
                 new RunningClocks(
-                        this::wallNanosOfRunning, config.storage().kv().maxOffsetNanos(), sim::nowNanos));
+                        this::wallNanosOfRunning,
+                        config.storage().kv().maxOffsetNanos(),
+                        sim::nowNanos));
         this.versionOrder = new VersionOrder(
-                BootstrapLayout.initialVersions(config), BootstrapLayout.versionsById(config), sim::nowNanos);
+                BootstrapLayout.initialVersions(config),
+                BootstrapLayout.versionsById(config),
+                sim::nowNanos);
     }
 
     private long[] wallNanosOfRunning() {

@@ -78,7 +78,8 @@ final class InstanceRows {
                     .filter(version -> !version.isAtLeast(DRAINING_COLUMN) && isNewer(value))
                     .map(version -> SystemTables.instanceOf(owner, key)
                             + " writes its row of sql_instances in the form of " + DRAINING_COLUMN
-                            + ", while " + version + " is active in " + owner).ifPresent(broken::found);
+                            + ", while " + version + " is active in " + owner)
+                    .ifPresent(broken::found);
         }
     }
 

@@ -78,8 +78,7 @@ final class VersionGates {
 
     private void require(ClusterVersion since, String what) {
         if (!active.isAtLeast(since)) {
-            broken.found(
-                    what + ", which is of " + since + ", while " + active + " is active");
+            broken.found(what + ", which is of " + since + ", while " + active + " is active");
         }
     }
 }

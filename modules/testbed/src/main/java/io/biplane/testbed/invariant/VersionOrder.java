@@ -1,7 +1,5 @@
 package io.biplane.testbed.invariant;
 
-import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Trace;
@@ -17,9 +15,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -49,7 +49,9 @@ public final class VersionOrder {
      * @param nowNanos the simulation's time
      */
     public VersionOrder(
-            Map<String, ClusterVersion> active, Map<TenantId, ClusterVersion> activeById, LongSupplier nowNanos) {
+            Map<String, ClusterVersion> active,
+            Map<TenantId, ClusterVersion> activeById,
+            LongSupplier nowNanos) {
         this.broken = new FirstBreak(nowNanos);
         this.active = new TreeMap<>(active);
         this.gates = new VersionGates(active.get(SYSTEM), broken);
@@ -118,8 +120,8 @@ public final class VersionOrder {
             broken.found("a virtual cluster was finalized ahead of the system");
         } else if (virtualCluster.equals(SYSTEM)) {
             leftBehind(version)
-                    .ifPresent(name -> broken.found("the system was finalized to " + version + ", and '"
-                            + name + "' at " + active.get(name) + " cannot follow"));
+                    .ifPresent(name -> broken.found("the system was finalized to " + version
+                            + ", and '" + name + "' at " + active.get(name) + " cannot follow"));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.testbed.path;
 
+import io.biplane.kernel.network.Network;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ public final class Losses {
      */
     private static final long TOGETHER_NANOS = 5_000_000_000L;
 
+    /** And by rule. */
     private final Map<String, List<Stretch>> byPair = new TreeMap<>();
 
     /**
@@ -24,15 +27,18 @@ public final class Losses {
      * @param rule what lost them, as the network names it
      */
     public record Stretch(
-            String from, String to, String rule, long fromNanos, long untilNanos, long count) {}
+            String from, String to, String rule, long fromNanos, long untilNanos, long count) {
+        /** Whether they vanished with a connection that was forgotten on the way. */
+        public boolean isOfForgotten() {
+            return rule.equals(Network.FORGOTTEN);
+        }
+    }
 
     void lost(long atNanos, String from, String to, String rule) {
         List<Stretch> stretches =
-                byPair.computeIfAbsent(from + ">" + to, pair -> new ArrayList<>());
+                byPair.computeIfAbsent(from + ">" + to + " " + rule, pair -> new ArrayList<>());
         int last = stretches.size() - 1;
-        boolean goesOn = last >= 0
-                && stretches.get(last).rule().equals(rule)
-                && atNanos - stretches.get(last).untilNanos() < TOGETHER_NANOS;
+        boolean goesOn = last >= 0 && atNanos - stretches.get(last).untilNanos() < TOGETHER_NANOS;
         Stretch before =
                 goesOn ? stretches.remove(last) : new Stretch(from, to, rule, atNanos, atNanos, 0);
         stretches.add(new Stretch(from, to, rule, before.fromNanos(), atNanos, before.count() + 1));

@@ -36,8 +36,19 @@ public record FaultWindow(
      * @param isFault whether it is something that goes wrong; else it is a part of somebody's work
      * @param heals whether its end is called a healing
      * @param subject what it is done to, as far as causes depend on that
+     * @param delayNanos about how long it holds up one request that it meets: 0 for not by itself,
+     *     {@link #STOPS} for as long as it lasts
      */
-    public record Action(String verb, boolean isFault, boolean heals, Subject subject) {}
+    public record Action(
+            String verb, boolean isFault, boolean heals, Subject subject, long delayNanos) {
+        /** Lets nothing pass. */
+        public static final long STOPS = Long.MAX_VALUE;
+
+        /** One that lets nothing pass. */
+        public Action(String verb, boolean isFault, boolean heals, Subject subject) {
+            this(verb, isFault, heals, subject, STOPS);
+        }
+    }
 
     /** What is acted on. */
     public enum Subject {

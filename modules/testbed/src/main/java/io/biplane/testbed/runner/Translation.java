@@ -43,6 +43,14 @@ import java.util.Optional;
 
 /** What the language's model means to the test bed: clusters and loads. */
 public final class Translation {
+    /**
+     * What a usual request takes of a link and a processor, and a lost packet of TCP. Our choice.
+     */
+    private static final int REQUEST_BYTES = 500;
+
+    private static final long REQUEST_NANOS = 200_000L;
+    private static final long RESEND_NANOS = 200_000_000L;
+
     /** What an account begins with. Source: our choice; the sum matters, not its size. */
     private static final long INITIAL_BALANCE = 1_000;
     /**
@@ -84,7 +92,37 @@ public final class Translation {
     /** What a verb does, as results tell it. */
     static Action action(Verb verb) {
         VerbFacts facts = verb.facts();
-        return new Action(facts.word(), facts.fault(), facts.heals(), subject(verb));
+        return new Action(
+                facts.word(), facts.fault(), facts.heals(), subject(verb), delayNanos(verb));
+    }
+
+    /** Good enough to tell a grave fault from a slight one, and no more. */
+    private static long delayNanos(Verb verb) {
+        if (verb instanceof NetworkFault.SlowNetwork slow) {
+            double sendNanos =
+                    slow.bytesPerSecond() == 0 ? 0 : REQUEST_BYTES * 1e9 / slow.bytesPerSecond();
+            return slow.lossFraction() >= 1
+                    ? Action.STOPS
+                    : slow.extra().meanNanos()
+                            + (long) (slow.lossFraction() * RESEND_NANOS + sendNanos);
+        }
+        if (verb instanceof MachineFault.SlowDisk slow) {
+            return slow.sync().meanNanos();
+        }
+        if (verb instanceof MachineFault.SlowCpu slow) {
+            return (long) (slow.factor() * REQUEST_NANOS);
+        }
+        if (verb instanceof MachineFault.HeapPressure pressure) {
+            return pressure.pause().meanNanos();
+        }
+        if (verb instanceof MachineFault.LoseCores) {
+            return REQUEST_NANOS;
+        }
+        boolean isUnfelt = verb instanceof MachineFault.OfClock
+                || verb instanceof MachineFault.TornTail
+                || verb instanceof MachineFault.LostSync
+                || verb instanceof MachineFault.DamageDisk;
+        return isUnfelt ? 0 : Action.STOPS;
     }
 
     private static Subject subject(Verb verb) {

@@ -455,7 +455,10 @@ final class VariantOutcome {
                 .map(SimCluster::versionOrder)
                 .filter(order -> order.broken().isPresent())
                 .findFirst()
-                .map(order -> new Finding(Outcome.BROKEN, order.broken().orElseThrow(), sinceZero(order.brokenAtNanos().orElseThrow())))
+                .map(order -> new Finding(
+                        Outcome.BROKEN,
+                        order.broken().orElseThrow(),
+                        sinceZero(order.brokenAtNanos().orElseThrow())))
                 .orElseGet(() -> new Finding(
                         Outcome.HELD,
                         recorder.finalizations() + " finalizations",

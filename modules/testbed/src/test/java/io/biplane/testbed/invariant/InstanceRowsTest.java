@@ -24,7 +24,8 @@ class InstanceRowsTest {
     private static final TenantId MAIN = new TenantId(3);
 
     private final FirstBreak broken = new FirstBreak(() -> 0);
-    private final InstanceRows rows = new InstanceRows(Map.of(TenantId.SYSTEM, OLD, MAIN, OLD), broken);
+    private final InstanceRows rows =
+            new InstanceRows(Map.of(TenantId.SYSTEM, OLD, MAIN, OLD), broken);
 
     private void version(TenantId tenant, ClusterVersion version) {
         rows.onRequest(new KvRequest.Put(

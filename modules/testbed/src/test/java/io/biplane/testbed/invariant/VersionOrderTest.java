@@ -13,7 +13,9 @@ import java.util.TreeMap;
 /** The system goes first, and no further than the others can follow. */
 class VersionOrderTest {
     private final VersionOrder order = new VersionOrder(
-            new TreeMap<>(Map.of("system", version("24.1"), "main", version("23.2"))), Map.of(), () -> 0);
+            new TreeMap<>(Map.of("system", version("24.1"), "main", version("23.2"))),
+            Map.of(),
+            () -> 0);
 
     @Test
     void when_aVirtualClusterGoesAheadOfTheSystem_then_theOrderIsBroken() {

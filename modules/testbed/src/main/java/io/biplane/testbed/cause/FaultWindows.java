@@ -1,0 +1,140 @@
+package io.biplane.testbed.cause;
+
+import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.detail.Cause;
+import io.biplane.testbed.detail.Cause.Kind;
+import io.biplane.testbed.path.Losses;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.FaultWindow.Subject;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the timeline of a run did to which machines, and when. */
+record FaultWindows(List<FaultWindow> steps) {
+    /**
+     * A service that is stopped serves its open transactions for so long. Source:
+     * {@code server.shutdown.transactions.timeout}, and a second until all nodes know.
+     */
+    private static final long STOPPING_NANOS_MAX = 11_000_000_000L;
+
+    /** Source: RFC 6298, 2.1; no connection waits longer before it first sends again. */
+    private static final long FIRST_TIMEOUT_NANOS = 1_000_000_000L;
+
+    private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
+
+    private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
+
+    /**
+     * Faults that follow each other closely make one stretch: its part from the last of them on
+     * that began by an instant and while none before it was in force. A connection is dead from
+     * when it is forgotten, whenever that is noticed.
+     */
+    Losses.Stretch sinceItsStep(Losses.Stretch lost, long by) {
+        long since = losing(lost)
+                .filter(step -> step.lasting() != lost.isOfForgotten())
+                .mapToLong(FaultWindow::fromNanos)
+                .filter(at -> at <= Math.max(lost.fromNanos(), Math.min(by, lost.untilNanos())))
+                .filter(at -> lost.isOfForgotten()
+                        || gravest(losing(lost), at - 1, at - 1).isEmpty())
+                .filter(at -> lost.isOfForgotten() || at > lost.fromNanos())
+                .max()
+                .orElse(lost.fromNanos());
+        return new Losses.Stretch(
+                lost.from(), lost.to(), lost.rule(), since, lost.untilNanos(), lost.count());
+    }
+
+    long sentAgainAtNanos(Losses.Stretch lost) {
+        long over = Stream.concat(naming(lost.to()), ofClients(lost.from(), lost.to()))
+                .filter(step -> isInForce(step, lost.fromNanos(), lost.fromNanos()))
+                .mapToLong(step -> step.endNanos(Long.MAX_VALUE / 4))
+                .reduce(lost.untilNanos(), Math::max);
+        return over + (over - lost.fromNanos()) + FIRST_TIMEOUT_NANOS;
+    }
+
+    /** Who stops a service does it by a statement, which names no machine. */
+    Optional<Cause> statement(long stoppedAtNanos) {
+        return steps.stream()
+                .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
+                        && STOP_SERVICE.matcher(step.label()).find()
+                        && step.fromNanos() <= stoppedAtNanos
+                        && step.fromNanos() >= stoppedAtNanos - STOPPING_NANOS_MAX)
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .map(FaultWindows::cause);
+    }
+
+    Stream<FaultWindow> between(String one, String other) {
+        return steps.stream()
+                .filter(step -> WAYS.contains(step.action().subject()))
+                .filter(step -> !one.equals(other) && step.isBetween(one, other));
+    }
+
+    Optional<Cause> last(String host, long from, long until, Subject subject) {
+        return gravest(naming(host, subject), from, until).map(FaultWindows::cause);
+    }
+
+    Stream<FaultWindow> naming(String host, Subject subject) {
+        return naming(host).filter(step -> step.action().subject() == subject);
+    }
+
+    /** Of those in force in a stretch; of equals the last. */
+    static Optional<FaultWindow> gravest(Stream<FaultWindow> among, long from, long until) {
+        return among.filter(step -> isInForce(step, from, until))
+                .max(Comparator.comparingLong(
+                                (FaultWindow step) -> step.action().delayNanos())
+                        .thenComparingLong(FaultWindow::fromNanos));
+    }
+
+    /** What only lies between clients and a node does nothing to that node. */
+    Stream<FaultWindow> naming(String host) {
+        return steps.stream()
+                .filter(step -> step.machines().contains(host))
+                .filter(step -> Loads.isOfClients(host) || !isOfClientsAlone(step));
+    }
+
+    /** The steps that only lie between clients and nodes, and between these two among them. */
+    Stream<FaultWindow> ofClients(String one, String other) {
+        return steps.stream().filter(step -> isOfClientsAlone(step) && step.isBetween(one, other));
+    }
+
+    /** The steps that can lose what one machine sends the other. */
+    Stream<FaultWindow> losing(Losses.Stretch lost) {
+        return steps.stream()
+                .filter(step -> step.action().subject() == Subject.LINK)
+                .filter(step -> step.isBetween(lost.from(), lost.to()));
+    }
+
+    /** The step that lost them. What follows a lost message waits, also when the step is over. */
+    Optional<FaultWindow> stepOf(Losses.Stretch lost) {
+        long at = lost.fromNanos();
+        if (lost.isOfForgotten()) {
+            return losing(lost)
+                    .filter(step -> !step.lasting() && step.fromNanos() <= at)
+                    .max(Comparator.comparingLong(FaultWindow::fromNanos));
+        }
+        return gravest(losing(lost).filter(FaultWindow::lasting), at, at);
+    }
+
+    private static boolean isOfClientsAlone(FaultWindow step) {
+        return step.sides().size() == 2
+                && step.sides().stream()
+                        .anyMatch(side -> side.stream().allMatch(Loads::isOfClients));
+    }
+
+    static boolean isInForce(FaultWindow step, long from, long until) {
+        return step.fromNanos() <= until && step.endNanos(Long.MAX_VALUE) >= from;
+    }
+
+    static Cause cause(FaultWindow step) {
+        return new Cause(
+                Kind.STEP,
+                step.fromNanos(),
+                "that was the timeline's " + step.label() + " at "
+                        + Troubles.seconds(step.fromNanos()));
+    }
+}

@@ -1,0 +1,161 @@
+package io.biplane.testbed.cause;
+
+import static io.biplane.testbed.cause.PathWaits.machine;
+
+import io.biplane.testbed.detail.Cause;
+import io.biplane.testbed.detail.Cause.Kind;
+import io.biplane.testbed.detail.OperationPath.Part;
+import io.biplane.testbed.detail.OperationPath.Step;
+import io.biplane.testbed.path.Losses;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds why a machine was waited for. Of several things that were wrong with it or the way to it,
+ * what can hold a request up for so long comes before what cannot.
+ */
+final class MachineReasons {
+    private final Troubles troubles;
+
+    MachineReasons(Troubles troubles) {
+        this.troubles = troubles;
+    }
+
+    /**
+     * Something was wrong with a machine, or with the way to it; else it is said what was waited
+     * for.
+     */
+    List<Cause> of(Step step, Kind usual) {
+        String host = machine(step);
+        if (host.isEmpty()) {
+            return List.of(new Cause(usual, step.fromNanos(), "clients had no session"));
+        }
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
+        // Of all that may be wrong with a machine that does not answer, its end says most.
+        Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
+        Optional<Trouble> grave = troubles.graveCondition(host, step, preferred);
+        Optional<Losses.Stretch> own = troubles.loss(asking, host, from, until)
+                // It may have been sent before the stretch that is asked about.
+                .or(() -> troubles.lastLoss(asking, host, from)
+                        .filter(lost -> step.part() == Part.SEND));
+        boolean isCutFirst = own.filter(troubles::isCut)
+                .filter(lost ->
+                        grave.isEmpty() || lost.fromNanos() < grave.get().fromNanos())
+                .isPresent();
+        if (grave.isPresent() && !isCutFirst) {
+            return befell(step, usual, grave.get());
+        }
+        Optional<Trouble> slight = troubles.condition(host, step, preferred);
+        Optional<List<Cause>> why = own.filter(lost -> isCutFirst)
+                .map(lost -> lostBetween(lost, host))
+                .or(() -> troubles.holdingUp(asking, host, step).map(List::of))
+                .or(() -> own.map(lost -> lostBetween(lost, host)));
+        // Others of that machine's messages may be lost, too, and what it worked on wait for them.
+        Optional<Losses.Stretch> other = troubles.loss(host, from, until);
+        boolean isFelt = slight.filter(found -> isMeasured(step) && found.kind() == usual)
+                .isPresent();
+        if (why.isEmpty()
+                && slight.isPresent()
+                && (isFelt || other.filter(troubles::isCut).isEmpty())) {
+            return befell(step, usual, slight.get());
+        }
+        boolean isBusy = usual != Kind.PROCESSOR || step.part() == Part.PROCESSOR;
+        List<Cause> chain = new ArrayList<>(List.of(new Cause(
+                usual, from, (isBusy ? waited(usual) : "requests took long on ") + host)));
+        why.or(() -> other.map(lost -> lostBetween(lost, host)))
+                .or(() -> troubles.step(asking, host, usual == Kind.NETWORK, from, until)
+                        .map(List::of))
+                .ifPresent(chain::addAll);
+        return chain;
+    }
+
+    /** Whether it is known which part of the machine was waited for. */
+    private static boolean isMeasured(Step step) {
+        return step.part() == Part.PROCESSOR
+                || step.part() == Part.READ
+                || step.part() == Part.SYNC;
+    }
+
+    private List<Cause> befell(Step step, Kind usual, Trouble found) {
+        Kind waited = usual == Kind.SESSION ? usual : waitedFor(found.kind());
+        List<Cause> chain = new ArrayList<>();
+        chain.add(new Cause(waited, step.fromNanos(), waited(waited) + found.host()));
+        chain.addAll(troubles.withStep("it", found));
+        return chain;
+    }
+
+    /** What requests wait for while that is wrong with a machine. */
+    private static Kind waitedFor(Kind wrong) {
+        return switch (wrong) {
+            case PAUSE -> Kind.PROCESSOR;
+            case PROCESS_DOWN -> Kind.NETWORK;
+            default -> wrong;
+        };
+    }
+
+    /** Before the name of a machine. */
+    static String waited(Kind kind) {
+        return switch (kind) {
+            case DISK -> "writes waited for the disk of ";
+            case PROCESSOR -> "requests waited for the processors of ";
+            case SESSION -> "clients had no sessions on ";
+            default -> "requests waited for an answer of ";
+        };
+    }
+
+    /** @param host the one of the two that was waited for */
+    List<Cause> lostBetween(Losses.Stretch lost, String host) {
+        Cause cause = new Cause(
+                Kind.NETWORK,
+                lost.fromNanos(),
+                "messages from " + lost.from() + " to " + lost.to() + " were lost from "
+                        + Troubles.seconds(lost.fromNanos()) + " on");
+        return troubles.withStep(cause, host, lost);
+    }
+
+    /**
+     * A write is durable on its leaseholder and waits for others: what keeps each of them, or else
+     * whatever is wrong with one.
+     */
+    List<Cause> quorum(Step step) {
+        List<Cause> chain = List.of(new Cause(
+                Kind.QUORUM,
+                step.fromNanos(),
+                "writes to " + step.about() + " waited for a second replica"));
+        List<String> others = troubles.votersBeside(step.host(), step.about(), step.fromNanos());
+        List<Cause> kept = List.of();
+        for (String node : others) {
+            List<Cause> why = keeping(node, step);
+            // One step that cuts the leaseholder off from all is told once.
+            boolean isTold = why.stream().anyMatch(cause -> cause.kind() == Kind.STEP)
+                    && !Chains.addsStep(why, kept);
+            kept = isTold ? kept : Chains.inTurn(kept, why);
+        }
+        if (!kept.isEmpty()) {
+            return Chains.inTurn(chain, kept);
+        }
+        return Chains.inTurn(
+                chain,
+                troubles.loss(step.host(), step.fromNanos(), step.untilNanos())
+                        .map(lost -> lostBetween(lost, step.host()))
+                        .orElseGet(() -> others.stream()
+                                .flatMap(node -> troubles.condition(node, step, Kind.DISK).stream())
+                                .flatMap(found -> troubles.withStep(found.host(), found).stream())
+                                .toList()));
+    }
+
+    /** What keeps a follower from answering for as long as a write waits. */
+    private List<Cause> keeping(String follower, Step step) {
+        return troubles.graveCondition(follower, step, Kind.DISK)
+                .map(found -> troubles.withStep(follower, found))
+                .or(() -> troubles.loss(step.host(), follower, step.fromNanos(), step.untilNanos())
+                        .filter(troubles::isCut)
+                        .map(lost -> lostBetween(lost, step.host())))
+                .or(() -> troubles.holdingUp(step.host(), follower, step).map(List::of))
+                .orElse(List.of());
+    }
+}
