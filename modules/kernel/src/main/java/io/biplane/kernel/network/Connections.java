@@ -219,8 +219,20 @@ final class Connections {
         }
     }
 
-    /** The same of one session, while others go on. */
-    void timedOut(Peer from, Endpoint to, ActorRef receiver) {
+    /**
+     * Something of a client reaches an actor. If that has ended and its last words may be stuck,
+     * the client does not wait until they are sent again.
+     */
+    void resetIfEnded(Peer client, Peer server, ActorRef receiver) {
+        if (client.endpoint().hasConnectionPerSession()
+                && Link.hasEnded(receiver)
+                && !network.link(server.endpoint(), client.endpoint()).areSessionsClear()) {
+            network.send(new Packet.SessionLost(network, server, client, receiver));
+        }
+    }
+
+    /** The session of {@code from} with an actor is over, while others go on. */
+    void sessionLost(Peer from, Endpoint to, ActorRef receiver) {
         Sessions one = new Sessions(false, List.of(Adapter.toTyped(receiver)));
         from.peerLost(new PeerLost(to.name(), "", true, one));
     }

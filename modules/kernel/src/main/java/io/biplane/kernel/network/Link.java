@@ -95,9 +95,9 @@ final class Link {
         if (!isPerSession()) {
             return tcp;
         }
-        return packet.service().isEmpty()
-                ? packet.receiver().map(this::session).orElse(tcp)
-                : dial();
+        return packet.isOnItsOwn()
+                ? dial()
+                : packet.receiver().map(this::session).orElse(tcp);
     }
 
     private TcpSender session(ActorRef receiver) {
@@ -111,9 +111,18 @@ final class Link {
         return sessions.computeIfAbsent(receiver, any -> sender(TcpSender.Of.SESSION));
     }
 
-    @SuppressWarnings("deprecation") // Death watch is for actors; the network is none.
     private static boolean isOver(ActorRef receiver, TcpSender connection) {
-        return receiver.isTerminated() && connection.isClear();
+        return hasEnded(receiver) && connection.isClear();
+    }
+
+    @SuppressWarnings("deprecation") // Death watch is for actors; the network is none.
+    static boolean hasEnded(ActorRef actor) {
+        return actor.isTerminated();
+    }
+
+    /** Whether all that was said in its sessions is on its way, or there. */
+    boolean areSessionsClear() {
+        return sessions.values().stream().allMatch(TcpSender::isClear);
     }
 
     void opened(ActorRef receiver) {

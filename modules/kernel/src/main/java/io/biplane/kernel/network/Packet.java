@@ -51,6 +51,11 @@ public abstract class Packet extends SimEvent {
         return "";
     }
 
+    /** Whether it keeps no order with a session or its process, where sessions have connections. */
+    boolean isOnItsOwn() {
+        return !service().isEmpty();
+    }
+
     /** The actor it is meant for; empty if none. */
     Optional<ActorRef> receiver() {
         return Optional.empty();
@@ -178,6 +183,7 @@ public abstract class Packet extends SimEvent {
             } else if (network.connections().reach(from, target)
                     && (reply.isEmpty() || reply.get().arrives())) {
                 network.arrived(this);
+                network.connections().resetIfEnded(from, target, receiver);
                 target.receive(receiver, message, sender);
             }
         }
@@ -315,7 +321,7 @@ public abstract class Packet extends SimEvent {
 
     /** A connection reset or a refusal on its way back to {@code reader}. */
     @TraceName("packet.lost")
-    static final class Lost extends Packet {
+    static class Lost extends Packet {
         /** IP and TCP headers without options. Sources: RFC 791 §3.1, RFC 9293 §3.1. */
         private static final int RESET_BYTES = 40;
 
@@ -374,6 +380,36 @@ public abstract class Packet extends SimEvent {
             boolean isNews = over.isEmpty() || reader.isConnectedTo(over.get());
             if (reader.isAlive() && to.isPowered() && isNews) {
                 network.connections().wasReset(reader, network.endpoint(host), service, over);
+            }
+        }
+    }
+
+    /** The reset of one session, whose actor has ended. */
+    @TraceName("packet.session-lost")
+    static final class SessionLost extends Lost {
+        private final Peer reader;
+        private final ActorRef ended;
+
+        SessionLost(Network network, Peer from, Peer reader, ActorRef ended) {
+            super(network, from, reader, from.hostName(), "", Optional.empty());
+            this.reader = reader;
+            this.ended = ended;
+        }
+
+        @Override
+        boolean isOnItsOwn() {
+            return true;
+        }
+
+        @Override
+        Packet copy(Object message) {
+            return new SessionLost(network, from, reader, ended);
+        }
+
+        @Override
+        public void fire() {
+            if (reader.isAlive() && to.isPowered()) {
+                network.connections().sessionLost(reader, from.endpoint(), ended);
             }
         }
     }

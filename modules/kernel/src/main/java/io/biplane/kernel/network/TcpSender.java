@@ -265,7 +265,7 @@ final class TcpSender extends SimEvent {
     /** Tells the sender. One of several connections takes no other with it. */
     private void giveUp(Packet oldest) {
         if (of == Of.SESSION) {
-            network.connections().timedOut(oldest.from, to, oldest.receiver().orElseThrow());
+            network.connections().sessionLost(oldest.from, to, oldest.receiver().orElseThrow());
         } else if (of == Of.PROCESS || isConnecting(oldest.from)) {
             network.connections().timedOut(oldest.from, to);
         }
