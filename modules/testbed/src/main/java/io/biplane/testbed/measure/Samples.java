@@ -121,11 +121,16 @@ public final class Samples {
     /** The moment in the run that a sample belongs to. */
     private long countsAt(int sample) {
         long due = dueAtNanos[sample];
-        if (calms.isEmpty()) {
-            return due;
-        }
-        for (Window calm : calms) {
-            if (calm.fromNanos() <= due && due < calm.untilNanos()) {
+        int low = 0;
+        int high = calms.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            Window calm = calms.get(middle);
+            if (due < calm.fromNanos()) {
+                high = middle - 1;
+            } else if (due >= calm.untilNanos()) {
+                low = middle + 1;
+            } else {
                 return calm.untilNanos() <= doneAtNanos[sample] ? calm.untilNanos() : due;
             }
         }

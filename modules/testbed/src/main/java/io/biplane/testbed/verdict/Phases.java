@@ -8,6 +8,9 @@ import io.biplane.testbed.result.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Cuts a run into the stretches a reader thinks in: before, during each step, after it. */
 public final class Phases {
@@ -86,7 +89,8 @@ public final class Phases {
 
     /** The same may happen again; readers tell phases apart by their names. */
     private static String unique(String name, List<Phase> phases) {
-        List<String> taken = phases.stream().map(Phase::name).toList();
+        Set<String> taken =
+                phases.stream().map(Phase::name).collect(Collectors.toCollection(TreeSet::new));
         String unique = name;
         for (int number = 2; taken.contains(unique); number++) {
             unique = name + " (" + number + ")";
