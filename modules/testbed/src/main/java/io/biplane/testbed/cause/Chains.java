@@ -12,8 +12,8 @@ final class Chains {
     private Chains() {}
 
     /**
-     * A step of the timeline is not why somebody waited before it began: the causes of the wait up
-     * to the first step of a chain, if they lead to another, and then the chain.
+     * A step of the timeline is not why somebody waited before it began: the causes of the wait's
+     * beginning, if they lead to another, and then the chain.
      *
      * @param from when the wait began
      * @param until the causes of the wait up to an instant
@@ -23,12 +23,8 @@ final class Chains {
         if (first.isEmpty() || first.getAsLong() - from < Reasons.TOLD_NANOS_MIN) {
             return chain;
         }
-        // What the step does at its own instant is not of the time before it.
-        long before = first.getAsLong() - 1;
-        List<Cause> earlier = until.apply(before);
-        return steps(earlier).anyMatch(step -> step.atNanos() < before)
-                ? inTurn(fromTheStart(earlier, from, until), chain)
-                : chain;
+        List<Cause> earlier = until.apply(from + Reasons.TOLD_NANOS_MIN - 1);
+        return addsStep(earlier, chain) ? inTurn(earlier, chain) : chain;
     }
 
     /** Whether {@code other} leads to a step of the timeline that {@code chain} does not name. */

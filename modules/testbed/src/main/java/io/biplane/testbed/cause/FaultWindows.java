@@ -36,14 +36,18 @@ record FaultWindows(List<FaultWindow> steps) {
      * when it is forgotten, whenever that is noticed.
      */
     Losses.Stretch sinceItsStep(Losses.Stretch lost, long by) {
-        long since = losing(lost)
+        long latest = Math.max(lost.fromNanos(), Math.min(by, lost.untilNanos()));
+        List<FaultWindow> begun = losing(lost, latest)
                 .filter(step -> step.lasting() != lost.isOfForgotten())
-                .mapToLong(FaultWindow::fromNanos)
-                .filter(at -> at <= Math.max(lost.fromNanos(), Math.min(by, lost.untilNanos())))
+                .toList();
+        long since = begun.stream()
+                .map(FaultWindow::fromNanos)
+                .sorted(Comparator.reverseOrder())
                 .filter(at -> lost.isOfForgotten()
-                        || gravest(losing(lost), at - 1, at - 1).isEmpty())
-                .filter(at -> lost.isOfForgotten() || at > lost.fromNanos())
-                .max()
+                        || at > lost.fromNanos()
+                                && begun.stream()
+                                        .noneMatch(step -> isInForce(step, at - 1, at - 1)))
+                .findFirst()
                 .orElse(lost.fromNanos());
         return new Losses.Stretch(
                 lost.from(), lost.to(), lost.rule(), since, lost.untilNanos(), lost.count());
@@ -102,9 +106,10 @@ record FaultWindows(List<FaultWindow> steps) {
         return steps.stream().filter(step -> isOfClientsAlone(step) && step.isBetween(one, other));
     }
 
-    /** The steps that can lose what one machine sends the other. */
-    Stream<FaultWindow> losing(Losses.Stretch lost) {
+    /** The steps that can lose what one machine sends the other, and began by an instant. */
+    private Stream<FaultWindow> losing(Losses.Stretch lost, long by) {
         return steps.stream()
+                .filter(step -> step.fromNanos() <= by)
                 .filter(step -> step.action().subject() == Subject.LINK)
                 .filter(step -> step.isBetween(lost.from(), lost.to()));
     }
@@ -113,11 +118,11 @@ record FaultWindows(List<FaultWindow> steps) {
     Optional<FaultWindow> stepOf(Losses.Stretch lost) {
         long at = lost.fromNanos();
         if (lost.isOfForgotten()) {
-            return losing(lost)
-                    .filter(step -> !step.lasting() && step.fromNanos() <= at)
+            return losing(lost, at)
+                    .filter(step -> !step.lasting())
                     .max(Comparator.comparingLong(FaultWindow::fromNanos));
         }
-        return gravest(losing(lost).filter(FaultWindow::lasting), at, at);
+        return gravest(losing(lost, at).filter(FaultWindow::lasting), at, at);
     }
 
     private static boolean isOfClientsAlone(FaultWindow step) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -210,15 +211,13 @@ final class LeaseReasons {
         Optional<Trouble> hindered = troubles.hindrance(holder, at - BEFORE_EXPIRY_NANOS, at);
         Optional<Losses.Stretch> lost = lostRenewals(gap);
         List<Trouble> others = othersOut(gap);
-        boolean isCut = lost.filter(cut -> troubles.isCutAt(cut, at))
-                .filter(cut -> others.stream()
-                        .map(Trouble::host)
-                        .noneMatch(out -> out.equals(cut.from()) || out.equals(cut.to())))
-                .isPresent();
         List<String> voters = troubles.votersBeside(holder, gap.range(), at);
-        boolean isAlone =
-                2 * others.stream().map(Trouble::host).filter(voters::contains).count()
-                        > voters.size();
+        List<String> out = others.stream().map(Trouble::host).toList();
+        boolean isAlone = isMost(voters, out::contains);
+        List<String> cutOff = cutOff(gap);
+        boolean isCut =
+                !isAlone && isMost(voters, node -> out.contains(node) || cutOff.contains(node))
+                        || gap.kind().equals("epoch") && cutOff.contains(judge(gap));
         boolean isGrave = hindered.filter(found -> found.touches(at - RENEWAL_NANOS, at))
                 .filter(found -> Math.min(troubles.delayNanos(found), found.nanosWithin(0, at))
                         >= RENEWAL_NANOS)
@@ -239,11 +238,33 @@ final class LeaseReasons {
                     holder);
         }
         List<Cause> chain = List.of(because(what, whyUnheard(gap, others)));
-        for (Trouble out : others) {
-            List<Cause> own = troubles.withStep(out.host(), out);
+        for (Trouble other : others) {
+            List<Cause> own = troubles.withStep(other.host(), other);
             chain = Chains.inTurn(chain, own.subList(1, own.size()));
         }
         return chain;
+    }
+
+    private static boolean isMost(List<String> nodes, Predicate<String> isMeant) {
+        return 2 * nodes.stream().filter(isMeant).count() > nodes.size();
+    }
+
+    /** The nodes between which and the holder nothing passed when its lease ended. */
+    private List<String> cutOff(LeaseGap gap) {
+        long at = gap.fromNanos();
+        return troubles.losses(gap.holder(), at - BEFORE_EXPIRY_NANOS, at).stream()
+                .filter(lost -> troubles.isCutAt(lost, at))
+                .map(lost -> lost.from().equals(gap.holder()) ? lost.to() : lost.from())
+                .toList();
+    }
+
+    /** Who had the lease of the liveness range then; empty for nobody. */
+    private String judge(LeaseGap gap) {
+        return troubles.holder(
+                        Lane.Kind.LEASE,
+                        SimClusters.beside(gap.holder(), LIVENESS),
+                        gap.fromNanos())
+                .orElse("");
     }
 
     private static Cause because(String what, Cause why) {
@@ -295,9 +316,7 @@ final class LeaseReasons {
     /** What was lost of that by which a node renews what its leases hang on. */
     private Optional<Losses.Stretch> lostRenewals(LeaseGap gap) {
         String holder = gap.holder();
-        String judge = troubles.holder(
-                        Lane.Kind.LEASE, SimClusters.beside(holder, LIVENESS), gap.fromNanos())
-                .orElse("");
+        String judge = judge(gap);
         return troubles
                 .losses(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos())
                 .stream()
