@@ -1,6 +1,5 @@
 package io.biplane.testbed.cause;
 
-import io.biplane.scenario.timeline.MachineFault.StallActor;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
@@ -393,12 +392,19 @@ public record Troubles(
             case PROCESS_DOWN, SESSION, QUORUM -> List.of(Subject.NODE);
             case SERVICE -> List.of(Subject.VIRTUAL_CLUSTER, Subject.NODE);
             case PAUSE, PROCESSOR -> List.of(Subject.PROCESSOR);
-            case NETWORK -> List.of(Subject.LINK, Subject.LATENCY, Subject.NODE, Subject.PROCESSOR);
+            case NETWORK ->
+                List.of(
+                        Subject.LINK,
+                        Subject.LATENCY,
+                        Subject.NODE,
+                        Subject.PROCESSOR,
+                        Subject.ACTOR);
             case CLOCK -> List.of(Subject.CLOCK);
             case DISK -> List.of(Subject.DISK);
             case LEASE, LEADERSHIP, LATCH, FLOW, BACKLOG, REFUSAL, STEP ->
                 List.of(
                         Subject.PROCESSOR,
+                        Subject.ACTOR,
                         Subject.LINK,
                         Subject.LATENCY,
                         Subject.DISK,
@@ -410,9 +416,7 @@ public record Troubles(
 
     /** A delay between two machines, or a stuck actor, that is enough to explain a wait. */
     Optional<Cause> holdingUp(String asking, String host, OperationPath.Step wait) {
-        Stream<FaultWindow> stuck = timeline()
-                .naming(host)
-                .filter(step -> step.action().verb().equals(StallActor.FACTS.word()));
+        Stream<FaultWindow> stuck = timeline().naming(host, Subject.ACTOR);
         Stream<FaultWindow> slow = timeline()
                 .between(asking, host)
                 .filter(step -> step.action().delayNanos() < Action.STOPS);

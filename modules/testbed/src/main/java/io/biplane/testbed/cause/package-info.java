@@ -11,6 +11,6 @@
  *
  * <p>Left out: causes that are spread over many short waits; the pictures (module report).
  *
- * <p>Decisions: docs/decisions/0131.
+ * <p>Decisions: docs/decisions/0131, docs/decisions/0352.
  */
 package io.biplane.testbed.cause;

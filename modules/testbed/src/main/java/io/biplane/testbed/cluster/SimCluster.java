@@ -32,7 +32,6 @@ import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.invariant.VersionOrder;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,27 +82,17 @@ public final class SimCluster {
         this.id = ClusterId.draw(
                 sim.random(config.name().isEmpty() ? "cluster.id" : "cluster.id." + config.name()));
         this.plan = BootstrapLayout.plan(config);
+        long maxOffsetNanos = config.storage().kv().maxOffsetNanos();
         this.invariants = new SimulationInvariants(
                 id -> nodeOf(id).filter(SimNode::isRunning).isPresent(),
                 new RunningClocks(
-                        this::wallNanosOfRunning,
-                        config.storage().kv().maxOffsetNanos(),
+                        () -> SimNode.wallNanosOfRunning(nodes.values()),
+                        maxOffsetNanos,
                         sim::nowNanos));
         this.versionOrder = new VersionOrder(
                 BootstrapLayout.initialVersions(config),
                 BootstrapLayout.versionsById(config),
                 sim::nowNanos);
-    }
-
-    private long[] wallNanosOfRunning() {
-        long[] readings = new long[nodes.size()];
-        int running = 0;
-        for (SimNode node : nodes.values()) {
-            if (node.isRunning()) {
-                readings[running++] = node.host().clock().wallNanos();
-            }
-        }
-        return Arrays.copyOf(readings, running);
     }
 
     private void onPromise(TraceEvent event) {

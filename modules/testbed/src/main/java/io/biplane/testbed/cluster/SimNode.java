@@ -23,6 +23,8 @@ import io.biplane.testbed.cluster.ClusterObserver.DrainStage;
 import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -218,6 +220,18 @@ public final class SimNode {
         process = Optional.of(cluster.bootProcess(this));
         toldOfStart.forEach(Runnable::run);
         toldOfStart.clear();
+    }
+
+    /** What the clocks of those read that run. */
+    static long[] wallNanosOfRunning(Collection<SimNode> nodes) {
+        long[] readings = new long[nodes.size()];
+        int running = 0;
+        for (SimNode node : nodes) {
+            if (node.isRunning()) {
+                readings[running++] = node.host().clock().wallNanos();
+            }
+        }
+        return Arrays.copyOf(readings, running);
     }
 
     /** Tells {@code told} once: now if a process runs, else when the next one starts. */

@@ -62,6 +62,8 @@ public record FaultWindow(
         DISK,
         /** How fast a process works, or whether it does at all. */
         PROCESSOR,
+        /** One actor of a process, which takes no message. */
+        ACTOR,
         /** A range, whose lease or leadership is to go to a node. */
         RANGE,
         /** A machine's clock, which is set wrong. */

@@ -129,6 +129,9 @@ public final class Translation {
         if (verb instanceof MachineFault.OfClock) {
             return Subject.CLOCK;
         }
+        if (verb instanceof MachineFault.StallActor) {
+            return Subject.ACTOR;
+        }
         if (verb instanceof MachineFault.OfProcessor || verb instanceof ClientFault.PauseClients) {
             return Subject.PROCESSOR;
         }
