@@ -325,7 +325,7 @@ public abstract class Packet extends SimEvent {
         /** IP and TCP headers without options. Sources: RFC 791 §3.1, RFC 9293 §3.1. */
         private static final int RESET_BYTES = 40;
 
-        private final Peer reader;
+        final Peer reader;
         private final String host;
         private final String service;
         /** The process with which the reader's connection is over; empty for a refusal. */
@@ -387,12 +387,10 @@ public abstract class Packet extends SimEvent {
     /** The reset of one session, whose actor has ended. */
     @TraceName("packet.session-lost")
     static final class SessionLost extends Lost {
-        private final Peer reader;
         private final ActorRef ended;
 
         SessionLost(Network network, Peer from, Peer reader, ActorRef ended) {
             super(network, from, reader, from.hostName(), "", Optional.empty());
-            this.reader = reader;
             this.ended = ended;
         }
 

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * somebody had another.
  */
 final class LeaseReasons {
-    /** A node renews what its leases hang on about so often; less than that ends none. */
+    /** What holds a node up for less than this is not taken to end a lease. Our choice. */
     private static final long RENEWAL_NANOS = 1_000_000_000L;
 
     /**

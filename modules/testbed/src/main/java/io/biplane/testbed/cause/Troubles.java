@@ -276,15 +276,16 @@ public record Troubles(
 
     /** Whether a step let nothing pass there. */
     boolean isCut(Losses.Stretch lost) {
-        return timeline()
-                .stepOf(lost)
-                .filter(step -> step.action().delayNanos() == Action.STOPS)
-                .isPresent();
+        return cut(lost).isPresent();
     }
 
     /** Whether that step is still in force at an instant. */
     boolean isCutAt(Losses.Stretch lost, long at) {
-        return isCut(lost) && FaultWindows.isInForce(timeline().stepOf(lost).orElseThrow(), at, at);
+        return cut(lost).filter(step -> FaultWindows.isInForce(step, at, at)).isPresent();
+    }
+
+    private Optional<FaultWindow> cut(Losses.Stretch lost) {
+        return timeline().stepOf(lost).filter(step -> step.action().delayNanos() == Action.STOPS);
     }
 
     /** The stretch in which most messages from or to a machine were lost, cuts before the rest. */

@@ -59,7 +59,7 @@ public final class Conflicts {
             return false;
         }
         return earlier.forNanos().isPresent()
-                ? at.atNanos() < began.atNanos() + earlier.forNanos().getAsLong()
+                ? at.atNanos() < endNanos(earlier)
                 : steps.stream().noneMatch(Conflicts::mayEndOthers);
     }
 
