@@ -46,6 +46,9 @@ public sealed interface BatchReply {
     /** A validated read has been overwritten at {@code at}: the transaction must be run again. */
     record RefreshFailed(Key key, Timestamp at) implements BatchReply {}
 
+    /** Nothing was done: the writes would have taken effect at {@code at}, which is too late. */
+    record DeadlineExceeded(Timestamp at) implements BatchReply {}
+
     /** A value within the uncertainty interval was met at {@code at}: read again at or above it. */
     record Uncertain(Timestamp at) implements BatchReply {}
 

@@ -17,18 +17,32 @@ import java.util.List;
  *     began in real time and are answered by {@link BatchReply.Uncertain}; equal to {@code readAt}
  *     when there is no doubt
  * @param requests in order; reads see the writes before them in the batch
+ * @param deadline writes take effect below it, or are answered by
+ *     {@link BatchReply.DeadlineExceeded}; {@link Timestamp#MAX} for none. Source: CockroachDB
+ *     {@code EndTxnRequest.Deadline}
  */
 public record BatchRequest(
         TenantId tenant,
         TxnId txn,
         Timestamp readAt,
         Timestamp uncertainTo,
-        List<KvRequest> requests) {
+        List<KvRequest> requests,
+        Timestamp deadline) {
     public BatchRequest {
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
         }
+    }
+
+    /** A batch without a deadline. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests) {
+        this(tenant, txn, readAt, uncertainTo, requests, Timestamp.MAX);
     }
 
     /** Whether any request writes. */

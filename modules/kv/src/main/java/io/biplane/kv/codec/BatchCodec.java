@@ -42,6 +42,11 @@ public final class BatchCodec {
             write(out, request);
             out.endSection(start);
         }
+        boolean hasDeadline = !batch.deadline().equals(Timestamp.MAX);
+        out.bool(hasDeadline);
+        if (hasDeadline) {
+            out.timestamp(batch.deadline());
+        }
     }
 
     private static void write(ByteWriter out, KvRequest request) {
@@ -86,7 +91,8 @@ public final class BatchCodec {
             requests.add(readRequest(in));
             in.endSection(outer);
         }
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests);
+        Timestamp deadline = in.bool() ? in.timestamp() : Timestamp.MAX;
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline);
     }
 
     private static KvRequest readRequest(ByteReader in) {

@@ -28,6 +28,7 @@ public final class ReplyCodec {
     private static final int CLOCK_UNTRUSTED = 9;
     private static final int CROSS_RANGE = 10;
     private static final int AMBIGUOUS = 11;
+    private static final int DEADLINE_EXCEEDED = 12;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -60,6 +61,8 @@ public final class ReplyCodec {
             writeValue(out, failed.actual());
         } else if (reply instanceof BatchReply.RefreshFailed failed) {
             out.u8(REFRESH_FAILED).varKey(failed.key()).timestamp(failed.at());
+        } else if (reply instanceof BatchReply.DeadlineExceeded late) {
+            out.u8(DEADLINE_EXCEEDED).timestamp(late.at());
         } else if (reply instanceof BatchReply.Uncertain uncertain) {
             out.u8(UNCERTAIN).timestamp(uncertain.at());
         } else {
@@ -125,6 +128,7 @@ public final class ReplyCodec {
             case RANGE_KEY_MISMATCH -> readMismatch(in);
             case CONDITION_FAILED -> new BatchReply.ConditionFailed(in.varKey(), readValue(in));
             case REFRESH_FAILED -> new BatchReply.RefreshFailed(in.varKey(), in.timestamp());
+            case DEADLINE_EXCEEDED -> new BatchReply.DeadlineExceeded(in.timestamp());
             case UNCERTAIN -> new BatchReply.Uncertain(in.timestamp());
             case UNAUTHORIZED -> new BatchReply.Unauthorized(in.text());
             case UNAVAILABLE -> new BatchReply.Unavailable(in.text());

@@ -100,6 +100,9 @@ public final class BatchEvaluator {
         if (before.isPresent()) {
             return new Evaluation(before.get(), Optional.empty(), before.get().at());
         }
+        if (!batch.deadline().isAfter(writeAt)) {
+            return Evaluation.failed(new BatchReply.DeadlineExceeded(writeAt));
+        }
         boolean readsAtWrite = batch.readAt().isZero();
         Pass pass = readsAtWrite
                 ? new Pass(engine, writeAt, writeAt)

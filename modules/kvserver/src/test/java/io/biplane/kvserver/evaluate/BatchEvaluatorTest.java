@@ -120,6 +120,33 @@ class BatchEvaluatorTest {
     }
 
     @Test
+    void when_a_write_is_pushed_to_its_deadline_then_it_writes_nothing() {
+        Timestamp deadline = range.now().plusNanos(7_000);
+        range.newLeaseAt(deadline);
+        Evaluation commit = range.evaluate(until(deadline, range.batch(put("a", "1"))));
+        assertThat(commit.reply()).isInstanceOf(BatchReply.DeadlineExceeded.class);
+        assertThat(commit.effect()).isEmpty();
+    }
+
+    @Test
+    void when_a_write_is_sent_again_after_its_deadline_then_it_is_answered_as_before() {
+        BatchRequest batch = until(range.now().plusNanos(7_000), range.batch(put("a", "1")));
+        Timestamp at = range.ok(batch).at();
+        range.pass(8_000);
+        assertThat(range.ok(batch).at()).isEqualTo(at);
+    }
+
+    private static BatchRequest until(Timestamp deadline, BatchRequest batch) {
+        return new BatchRequest(
+                batch.tenant(),
+                batch.txn(),
+                batch.readAt(),
+                batch.uncertainTo(),
+                batch.requests(),
+                deadline);
+    }
+
+    @Test
     void when_a_refresh_held_then_a_later_write_of_the_span_lies_above_the_commit() {
         Timestamp readAt = range.now();
         BatchReply.Ok commit = range.ok(range.batch(

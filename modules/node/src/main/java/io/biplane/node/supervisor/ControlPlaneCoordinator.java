@@ -135,9 +135,14 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     private static final class Round {
         private final TreeSet<NodeId> missing;
         private final TreeMap<NodeId, String> refusals = new TreeMap<>();
+        /** Who is asked again and again, until a wall time in nanoseconds. */
+        private final TreeMap<NodeId, Long> awaited = new TreeMap<>();
+
+        private final PeerRequest request;
         private final RoundEnd end;
 
-        Round(TreeSet<NodeId> missing, RoundEnd end) {
+        Round(TreeSet<NodeId> missing, PeerRequest request, RoundEnd end) {
+            this.request = request;
             this.missing = missing;
             this.end = end;
         }
@@ -214,6 +219,10 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             refresh(question, TenantId.SYSTEM);
         } else if (request == CoordinatorPort.RefreshOwn.INSTANCE) {
             refresh(question, question.tenant());
+        } else if (request instanceof CoordinatorPort.WaitForOneVersion wait) {
+            Round round = refresh(question, question.tenant());
+            round.awaited.putAll(wait.leases());
+            round.missing.addAll(wait.leases().keySet());
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
             raise(question, raise.to());
         } else if (request instanceof CoordinatorPort.AwaitStopped) {
@@ -223,8 +232,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         return this;
     }
 
-    private void refresh(CoordinatorClient.Question question, TenantId tenant) {
-        ask(
+    private Round refresh(CoordinatorClient.Question question, TenantId tenant) {
+        return ask(
                 setup.nodes().members(),
                 new PeerRequest.RefreshRows(tenant),
                 REFRESH_LIMIT,
@@ -292,14 +301,19 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     // ------------------------------------------------------------------ rounds
 
-    private void ask(
+    private Round ask(
             List<NodeId> nodes, PeerRequest.Question question, Duration limit, RoundEnd end) {
         long id = ++lastId;
-        rounds.put(id, new Round(new TreeSet<>(nodes), end));
-        for (NodeId node : nodes) {
-            setup.nodes().send(node, SERVICE, new PeerRequest(id, question, peerAnswers));
-        }
-        timers.startSingleTimer(new Late(id), new Late(id), limit);
+        Round round =
+                new Round(new TreeSet<>(nodes), new PeerRequest(id, question, peerAnswers), end);
+        rounds.put(id, round);
+        send(round.request, nodes, limit);
+        return round;
+    }
+
+    private void send(PeerRequest request, List<NodeId> nodes, Duration limit) {
+        nodes.forEach(node -> setup.nodes().send(node, SERVICE, request));
+        timers.startSingleTimer(new Late(request.id()), new Late(request.id()), limit);
     }
 
     private Behavior<Command> onFromPeer(FromPeer message) {
@@ -315,8 +329,20 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     }
 
     private Behavior<Command> onLate(Late late) {
-        if (rounds.containsKey(late.round())) {
+        Round round = rounds.get(late.round());
+        if (round == null) {
+            return this;
+        }
+        long nowNanos = setup.services().wallNanos();
+        round.awaited.keySet().retainAll(round.missing);
+        round.awaited.values().removeIf(untilNanos -> untilNanos < nowNanos);
+        if (round.awaited.isEmpty()) {
             end(late.round());
+        } else {
+            List<NodeId> again = setup.nodes().members().stream()
+                    .filter(round.awaited::containsKey)
+                    .toList();
+            send(round.request, again, REFRESH_LIMIT);
         }
         return this;
     }

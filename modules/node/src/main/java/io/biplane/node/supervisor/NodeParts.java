@@ -41,8 +41,8 @@ import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.sqlserver.port.PostgresPort;
 import io.biplane.sqlserver.tenant.TenantServerSetup;
 import io.biplane.sqlserver.tenant.VirtualClusters;
+import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
-import io.biplane.sqlserver.transaction.WatchedRows;
 import io.biplane.storage.engine.ChronicleEngine;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.HeapEngine;
@@ -210,7 +210,7 @@ final class NodeParts {
                 kv.views().clock(),
                 maxOffsetNanos(),
                 ids,
-                WatchedRows.NONE,
+                DescriptorLeases.NONE,
                 clock.settings()::current);
     }
 

@@ -18,10 +18,14 @@ public interface ControlPlane {
     Promise<ControlReply> submit(ControlStatement statement);
 
     /**
-     * Has the other SQL servers of the virtual cluster read its tables' descriptors anew. Done when
-     * all have that can be reached; never fails. By default there are no others.
+     * Has the other SQL servers of the virtual cluster read its tables' descriptors anew. By
+     * default there are no others.
+     *
+     * @param hasReplaced whether a descriptor has been changed or dropped. Then this is done when
+     *     no server can use the old one any more, and fails with 40003 if that cannot be found out;
+     *     otherwise when those have read that can be reached
      */
-    default Promise<Boolean> tellOfTables() {
+    default Promise<Boolean> tellOfTables(boolean hasReplaced) {
         return Promise.ready(true);
     }
 }

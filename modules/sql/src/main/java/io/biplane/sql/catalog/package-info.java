@@ -12,17 +12,18 @@
  * are never used again; every table has a primary key (a hidden {@code rowid} if none was written).
  *
  * <p><b>Why a stale plan cannot write.</b> A plan holds the descriptors it was made from. Every
- * transaction that writes to a table guards the table's descriptor row ({@code KvTransaction.guard}
- * with the row's exact bytes); the commit fails when the row is gone or has another version, and
- * the session then loads the catalog anew and plans again. Reads are not guarded: a read through a
- * stale plan sees a table as it was, never one it was not, because ids are not reused and dropping
- * a table leaves its rows to garbage collection. An index is made or dropped only while its table
- * has no rows, and in two halves: queries use it only while every server keeps it.
+ * transaction that writes to a table guards the descriptor's version ({@code KvTransaction.guard});
+ * the commit fails when the server's lease, or else the row, has another one, and the session then
+ * loads the catalog anew and plans again. Reads are not guarded: a schema change is answered only
+ * when no server plans by what it has replaced. A statement that overlaps it sees a table as it
+ * was, never one it was not, because ids are not reused and dropping a table leaves its rows to
+ * garbage collection. An index is made or dropped only while its table has no rows, and in two
+ * halves: queries use it only while every server keeps it.
  *
  * <p>Thread and time: immutable values; no clock.
  *
  * <p>Sources: CockroachDB's design of descriptors and namespace ({@code pkg/sql/catalog}).
  *
- * <p>Decisions: docs/decisions/0033, docs/decisions/0166.
+ * <p>Decisions: docs/decisions/0033, docs/decisions/0166, docs/decisions/0353.
  */
 package io.biplane.sql.catalog;

@@ -8,13 +8,14 @@ import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A tenant server's copy of the catalog. Loaded when a session first needs it and kept until
  * {@link #invalidate}. Sessions that miss it at the same time each load it over their own
  * connection, so that no session's work ever runs in another one's context. Whoever hosts the
- * tenant server invalidates when it learns of a schema change elsewhere; being told late costs
- * nothing but a replan (see {@code io.biplane.sql.catalog}).
+ * tenant server invalidates when it learns of a schema change elsewhere, and holds a lease for
+ * which such changes wait (see {@code io.biplane.sql.catalog}).
  *
  * <p>State: the snapshot, and a count of invalidations, by which a load that was overtaken by one
  * is recognised and not kept.
@@ -24,11 +25,14 @@ public final class CatalogCache {
     private static final int RETRIES_MAX = 20;
 
     private final CatalogStore store;
+    private final BooleanSupplier isLeased;
     private Optional<CatalogSnapshot> snapshot = Optional.empty();
     private long invalidationCount;
 
-    public CatalogCache(CatalogStore store) {
+    /** @param isLeased whether the server would have heard of a schema change that is done */
+    public CatalogCache(CatalogStore store, BooleanSupplier isLeased) {
         this.store = store;
+        this.isLeased = isLeased;
     }
 
     /** Forgets the copy; the next statement loads it anew. */
@@ -37,17 +41,24 @@ public final class CatalogCache {
         invalidationCount++;
     }
 
+    /** Keeps the copy, and none of the loads that have begun. */
+    public void distrustLoads() {
+        invalidationCount++;
+    }
+
     /** The copy, if there is one now. */
     public Optional<CatalogSnapshot> cached() {
         return snapshot;
     }
 
+    /** The copy, if statements may be planned by it. */
+    public Optional<CatalogSnapshot> leased() {
+        return isLeased.getAsBoolean() ? snapshot : Optional.empty();
+    }
+
     /** The catalog, from the copy or over {@code connection}; a load is counted in {@code work}. */
     public Promise<CatalogSnapshot> current(KvConnection connection, WorkCounters work) {
-        if (snapshot.isPresent()) {
-            return Promise.ready(snapshot.get());
-        }
-        return load(connection, work, 0);
+        return leased().map(Promise::ready).orElseGet(() -> load(connection, work, 0));
     }
 
     /**

@@ -93,6 +93,11 @@ public final class SchemaStatements {
                 || statement instanceof Statement.DropIndex;
     }
 
+    /** Whether a change replaces or drops a descriptor that servers may have leased. */
+    public static boolean isReplacing(Statement.Schema change) {
+        return !(change instanceof Statement.CreateTable);
+    }
+
     /** Buffers a change within {@code transaction}; the command tag. */
     public Promise<String> change(Statement.Schema statement, KvTransaction transaction) {
         if (statement instanceof Statement.CreateTable create) {

@@ -82,7 +82,7 @@ final class PlanSource {
         if (Buggify.at(BuggifyPoint.SQL_CATALOG_FORGOTTEN)) {
             server.catalogCache().invalidate();
         }
-        Optional<CatalogSnapshot> cached = server.catalogCache().cached();
+        Optional<CatalogSnapshot> cached = server.catalogCache().leased();
         if (cached.isEmpty()) {
             return catalog(work).map(catalog -> shared(request, catalog, work));
         }

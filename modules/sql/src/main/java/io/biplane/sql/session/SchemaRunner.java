@@ -70,7 +70,7 @@ final class SchemaRunner {
         return statements()
                 .change(statement, kv)
                 .flatMap(tag -> statements().catalog(kv).map(catalog -> {
-                    transaction.catalogChanged(catalog);
+                    transaction.catalogChanged(catalog, SchemaStatements.isReplacing(statement));
                     return StatementResult.done(tag, work);
                 }));
     }
@@ -98,12 +98,31 @@ final class SchemaRunner {
                     server.catalogCache().invalidate();
                     return StatementResult.done(tag, work);
                 }))
-                .flatMap(done -> statements.isHalfDone()
-                        ? controlPlane
-                                .tellOfTables()
-                                .flatMap(told -> finished(statements, done, work))
-                        : Promise.ready(done))
+                .flatMap(done -> orUnknown(
+                        bounds,
+                        controlPlane
+                                .tellOfTables(SchemaStatements.isReplacing(statement))
+                                .flatMap(told -> statements.isHalfDone()
+                                        ? finished(statements, done)
+                                        : Promise.ready(done))))
                 .recover(error -> retryOrFail(statement, number, error, work));
+    }
+
+    /**
+     * A change that is stored goes on when its statement is cancelled. Source: CockroachDB, whose
+     * schema change jobs continue in the background.
+     */
+    static <T> Promise<T> orUnknown(StatementBounds bounds, Promise<T> rest) {
+        return bounds.cancellation()
+                .orCancelled(rest)
+                .recover(
+                        error -> Promise.failed(
+                                rest.isComplete()
+                                        ? error
+                                        : SqlError.of(
+                                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                                error.message()
+                                                        + "; the schema change goes on in the background")));
     }
 
     /** Whether {@code table} has no rows now. */
@@ -124,11 +143,10 @@ final class SchemaRunner {
      * All servers know of the first half. A new index lacks the rows that came before: then it goes
      * again. What fails here must not make a second one.
      */
-    private Promise<StatementResult> finished(
-            SchemaStatements statements, StatementResult done, WorkCounters work) {
+    private Promise<StatementResult> finished(SchemaStatements statements, StatementResult done) {
         return look(statements::isWhole, 0)
-                .flatMap(isWhole -> finish(statements, isWhole, 0, work)
-                        .flatMap(finished -> controlPlane.tellOfTables())
+                .flatMap(isWhole -> finish(statements, isWhole, 0)
+                        .flatMap(finished -> controlPlane.tellOfTables(true))
                         .map(told -> {
                             if (!isWhole) {
                                 throw Unsupported.INDEX_WITH_ROWS
@@ -144,10 +162,8 @@ final class SchemaRunner {
                                 : error));
     }
 
-    private Promise<Boolean> finish(
-            SchemaStatements statements, boolean isWhole, int number, WorkCounters work) {
-        KvTransaction kv = new CountingTransaction(
-                connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
+    private Promise<Boolean> finish(SchemaStatements statements, boolean isWhole, int number) {
+        KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
         return statements
                 .finish(isWhole, kv)
                 .recover(error -> {
@@ -163,7 +179,7 @@ final class SchemaRunner {
                     return true;
                 })
                 .recover(error -> mayRetry(number, error)
-                        ? finish(statements, isWhole, number + 1, work)
+                        ? finish(statements, isWhole, number + 1)
                         : Promise.failed(error));
     }
 

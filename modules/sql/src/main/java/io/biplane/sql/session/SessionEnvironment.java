@@ -28,6 +28,14 @@ public interface SessionEnvironment {
     }
 
     /**
+     * Whether schema changes elsewhere wait for this server, so that its copy of the catalog may be
+     * used. Otherwise each statement reads the catalog.
+     */
+    default boolean hasDescriptorLease() {
+        return true;
+    }
+
+    /**
      * Whether each plan is written and read again before it runs, as if another instance had made
      * it. A check that plans are data: it may change nothing but the time.
      */

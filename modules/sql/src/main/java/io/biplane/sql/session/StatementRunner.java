@@ -179,6 +179,7 @@ final class StatementRunner {
             return Promise.ready(StatementResult.done(isAborted ? "ROLLBACK" : "COMMIT", work));
         }
         boolean hasChangedCatalog = transaction.changedCatalog().isPresent();
+        boolean hasReplaced = transaction.hasReplaced();
         Promise<CommitResult> committing = transaction.open().orElseThrow().kv().commit();
         transaction.end();
         Promise<StatementResult> committed = committing.map(result -> {
@@ -191,7 +192,8 @@ final class StatementRunner {
             return StatementResult.done("COMMIT", work);
         });
         return hasChangedCatalog
-                ? committed.flatMap(done -> controlPlane.tellOfTables().map(told -> done))
+                ? committed.flatMap(done -> SchemaRunner.orUnknown(
+                        bounds, controlPlane.tellOfTables(hasReplaced).map(told -> done)))
                 : committed;
     }
 

@@ -34,7 +34,7 @@ public final class TenantSql {
         this.tenantPrefix = tenantPrefix;
         this.environment = environment;
         this.catalogStore = new CatalogStore(tenantPrefix);
-        this.catalogCache = new CatalogCache(catalogStore);
+        this.catalogCache = new CatalogCache(catalogStore, environment::hasDescriptorLease);
         this.limits = limits;
         this.memory = MemoryMonitor.root("root", limits.memoryBytes());
     }

@@ -23,10 +23,13 @@ final class TransactionScope {
      */
     record Open(KvTransaction kv, boolean isReadOnly, long startMicros, boolean isOfBatch) {}
 
+    /** @param hasReplaced whether more has happened than that tables were made */
+    private record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
+
     private SessionState state = SessionState.IDLE;
     private Optional<Open> open = Optional.empty();
     /** Present after a schema change of this transaction. */
-    private Optional<CatalogSnapshot> changedCatalog = Optional.empty();
+    private Optional<Changed> changed = Optional.empty();
 
     SessionState state() {
         return state;
@@ -37,11 +40,16 @@ final class TransactionScope {
     }
 
     Optional<CatalogSnapshot> changedCatalog() {
-        return changedCatalog;
+        return changed.map(Changed::catalog);
     }
 
-    void catalogChanged(CatalogSnapshot catalog) {
-        changedCatalog = Optional.of(catalog);
+    /** Whether the transaction has changed or dropped a descriptor. */
+    boolean hasReplaced() {
+        return changed.filter(Changed::hasReplaced).isPresent();
+    }
+
+    void catalogChanged(CatalogSnapshot catalog, boolean isReplacing) {
+        changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced()));
     }
 
     void begin(Open transaction) {
@@ -73,7 +81,7 @@ final class TransactionScope {
     /** The transaction is over, one way or the other. */
     void end() {
         open = Optional.empty();
-        changedCatalog = Optional.empty();
+        changed = Optional.empty();
         state = SessionState.IDLE;
     }
 

@@ -55,6 +55,11 @@ public final class CoordinatorClient implements CoordinatorPort {
         return promise;
     }
 
+    /** Whether a question has no answer yet. */
+    public boolean isAsking() {
+        return !pending.isEmpty();
+    }
+
     /** Completes what waits for the answer. */
     public void onAnswer(Answer answer) {
         Promise<Optional<String>> promise = pending.remove(answer.id());

@@ -1,10 +1,12 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.exec.Promise;
 
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * What a control-plane statement asks of the node it runs on, beyond its own transaction.
@@ -27,6 +29,15 @@ public interface CoordinatorPort {
     enum RefreshOwn implements Request {
         INSTANCE
     }
+
+    /**
+     * A descriptor has been replaced: as {@link RefreshOwn}, and answered when each of these
+     * servers has read it or lost its lease. Source: CockroachDB
+     * {@code lease.Manager.WaitForOneVersion}.
+     *
+     * @param leases wall time in nanoseconds at which each node's lease expires
+     */
+    record WaitForOneVersion(SortedMap<NodeId, Long> leases) implements Request {}
 
     /**
      * Make sure that every node knows the version and works by it. Answered when all do, or with a

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
@@ -9,6 +10,8 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.UserRecord;
+
+import java.util.TreeMap;
 
 /**
  * A session's handle on the control plane of its node: carries each statement out with that
@@ -38,8 +41,25 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Boolean> tellOfTables() {
-        return context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE).map(refusal -> true);
+    public Promise<Boolean> tellOfTables(boolean hasReplaced) {
+        Promise<CoordinatorPort.Request> request =
+                hasReplaced ? leases() : Promise.ready(CoordinatorPort.RefreshOwn.INSTANCE);
+        return request.flatMap(context.coordinator()::ask).map(refusal -> true);
+    }
+
+    /** Read after the change: who renews its lease later reads the change with it. */
+    private Promise<CoordinatorPort.Request> leases() {
+        return Transactions.run(
+                        context.kv(), reads -> VersionStatements.liveInstances(context, reads))
+                .<CoordinatorPort.Request>map(instances -> {
+                    TreeMap<NodeId, Long> leases = new TreeMap<>();
+                    instances.forEach((node, row) -> leases.put(node, row.expiresAtNanos()));
+                    return new CoordinatorPort.WaitForOneVersion(leases);
+                })
+                .recover(error -> Promise.failed(SqlError.of(
+                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                        "the schema change is stored, and some servers may not know of it: "
+                                + error.message())));
     }
 
     /** Whether somebody may do everything without being looked up. */

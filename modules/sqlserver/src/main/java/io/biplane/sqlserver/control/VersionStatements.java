@@ -154,19 +154,28 @@ public final class VersionStatements {
     /** Binaries of the virtual cluster's SQL servers whose sessions have not expired, by node. */
     public static Promise<TreeMap<NodeId, ClusterVersion>> instances(
             ControlContext context, KvTransaction transaction) {
+        return liveInstances(context, transaction).map(instances -> {
+            TreeMap<NodeId, ClusterVersion> binaries = new TreeMap<>();
+            instances.forEach((node, row) -> binaries.put(node, row.binary()));
+            return binaries;
+        });
+    }
+
+    /** Rows of the virtual cluster's SQL servers whose sessions have not expired, by node. */
+    static Promise<TreeMap<NodeId, InstanceRecord>> liveInstances(
+            ControlContext context, KvTransaction transaction) {
         TenantId tenant = context.server().tenant();
         long nowNanos = context.server().services().wallNanos();
         return Transactions.scan(transaction, SystemTables.sqlInstances(tenant), new ArrayList<>())
                 .map(rows -> {
-                    TreeMap<NodeId, ClusterVersion> binaries = new TreeMap<>();
+                    TreeMap<NodeId, InstanceRecord> live = new TreeMap<>();
                     for (ScanPage.Pair row : rows) {
                         InstanceRecord instance = InstanceRecord.decode(row.value());
                         if (instance.expiresAtNanos() > nowNanos) {
-                            binaries.put(
-                                    SystemTables.instanceOf(tenant, row.key()), instance.binary());
+                            live.put(SystemTables.instanceOf(tenant, row.key()), instance);
                         }
                     }
-                    return binaries;
+                    return live;
                 });
     }
 

@@ -31,7 +31,6 @@ import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.control.NodeControlPlane;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowProtocol;
@@ -145,7 +144,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 .onMessageEquals(
                         SessionProtocol.StatementTimedOut.INSTANCE,
                         () -> onCancel(session::timeOut))
-                .onMessageEquals(SessionProtocol.Close.INSTANCE, () -> end("client"))
+                .onMessageEquals(SessionProtocol.Close.INSTANCE, this::onClose)
                 .onMessageEquals(SessionProtocol.Drain.INSTANCE, this::onDrain)
                 .onMessage(SessionProtocol.End.class, this::onEnd)
                 .onSignal(PostStop.class, stopped -> onPostStop())
@@ -278,16 +277,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                             setup.server().name()));
         }
         reached(SqlStage.RESULT, statement);
-        SessionProtocol.Event reply = reply(statement, result);
-        if (!isSchemaChange(result)) {
-            statement.replyTo().tell(reply);
-            return;
-        }
-        queue.publish();
-        coordinator.ask(CoordinatorPort.RefreshOwn.INSTANCE).then(known -> {
-            queue.published();
-            statement.replyTo().tell(reply);
-        });
+        statement.replyTo().tell(reply(statement, result));
     }
 
     private SessionProtocol.Event reply(
@@ -297,22 +287,33 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 : new SessionProtocol.Reply(statement.requestId(), result);
     }
 
-    /**
-     * A schema change is answered when the other servers know of it, as the modelled system waits
-     * for old descriptor leases to go. Source: CockroachDB {@code WaitForOneVersion}.
-     */
-    private static boolean isSchemaChange(StatementResult result) {
-        return result.isSuccess()
-                && (result.commandTag().equals("CREATE TABLE")
-                        || result.commandTag().equals("DROP TABLE")
-                        || result.commandTag().startsWith("ALTER TABLE"));
-    }
-
     private Behavior<SessionProtocol.Command> onEnd(SessionProtocol.End end) {
         client.events()
                 .tell(new SessionProtocol.Closed(
                         end.sqlState(), end.message(), queue.lastBegunRequestId()));
         return end(end.sqlState());
+    }
+
+    /**
+     * The client is gone. A commit is seen to its outcome, for which schema changes wait, and a
+     * schema change to its end.
+     */
+    private Behavior<SessionProtocol.Command> onClose() {
+        Behavior<SessionProtocol.Command> stopped = end("client");
+        if (!kv.isCommitting() && !coordinator.isAsking()) {
+            return stopped;
+        }
+        session.cancel();
+        return Behaviors.receiveMessage(message -> {
+            if (message instanceof SessionProtocol.KvAnswered answered) {
+                kv.onAnswer(answered.answer());
+            } else if (message instanceof SessionProtocol.CoordinatorAnswered answered) {
+                coordinator.onAnswer(answered.answer());
+            }
+            boolean isOver = message instanceof SessionProtocol.End
+                    || kv.outstanding() == 0 && !coordinator.isAsking();
+            return isOver ? stopped : Behaviors.same();
+        });
     }
 
     private Behavior<SessionProtocol.Command> end(String reason) {

@@ -5,9 +5,8 @@ import io.biplane.sqlserver.session.SessionProtocol.Statement;
 import java.util.ArrayDeque;
 
 /**
- * Decides what a session does next: statements begin one at a time in the order they came, none
- * while a schema change of the session is not known everywhere, and a draining session ends at the
- * first rest. Pure: the caller says whether a statement runs.
+ * Decides what a session does next: statements begin one at a time in the order they came, and a
+ * draining session ends at the first rest. Pure: the caller says whether a statement runs.
  *
  * <pre>
  *   OPEN --drain--> DRAINING --at rest--> ENDED
@@ -16,8 +15,6 @@ import java.util.ArrayDeque;
  */
 final class StatementQueue {
     private final ArrayDeque<Statement> waiting = new ArrayDeque<>();
-    /** Schema changes done and not yet known everywhere; 0 or 1. */
-    private int publishing;
     /** Highest request id begun; 0 for none. */
     private long lastBegunRequestId;
 
@@ -55,7 +52,7 @@ final class StatementQueue {
      * @param isAtRest whether no transaction is open
      */
     Next next(boolean isBusy, boolean isAtRest) {
-        if (isBusy || publishing > 0) {
+        if (isBusy) {
             return Other.WAIT;
         }
         if (phase == Phase.DRAINING && isAtRest) {
@@ -67,15 +64,6 @@ final class StatementQueue {
         }
         lastBegunRequestId = Math.max(lastBegunRequestId, next.requestId());
         return new Begin(next);
-    }
-
-    /** A schema change is done; nothing begins until {@link #published}. */
-    void publish() {
-        publishing++;
-    }
-
-    void published() {
-        publishing--;
     }
 
     void drain() {

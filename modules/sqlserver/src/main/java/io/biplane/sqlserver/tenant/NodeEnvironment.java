@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.session.SessionEnvironment;
+import io.biplane.sqlserver.transaction.DescriptorLeases;
 
 import java.util.List;
 
@@ -19,14 +20,21 @@ final class NodeEnvironment implements SessionEnvironment {
 
     private final TenantServerSetup setup;
     private final Users users;
+    private final DescriptorLeases leases;
     /**
      * Time part of the last unique number; each is above the one before, whatever the clock does.
      */
     private long lastTick;
 
-    NodeEnvironment(TenantServerSetup setup, Users users) {
+    NodeEnvironment(TenantServerSetup setup, Users users, DescriptorLeases leases) {
         this.setup = setup;
         this.users = users;
+        this.leases = leases;
+    }
+
+    @Override
+    public boolean hasDescriptorLease() {
+        return leases.held().isPresent();
     }
 
     @Override

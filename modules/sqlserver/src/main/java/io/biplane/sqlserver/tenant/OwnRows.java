@@ -15,7 +15,6 @@ import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
 
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -67,11 +66,5 @@ record OwnRows(
             }
         }
         return false;
-    }
-
-    /** Version of a table descriptor; empty when there is none. */
-    OptionalLong descriptor(Key key) {
-        Long version = descriptors.get(key);
-        return version == null ? OptionalLong.empty() : OptionalLong.of(version);
     }
 }

@@ -2,6 +2,9 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.Setting;
@@ -49,14 +52,14 @@ final class SqlInstance {
     /** Renews the instance's row. A failure is left to the next beat. */
     void heartbeat() {
         if (isSignedOn) {
-            putRow();
+            putRow(kv);
         }
     }
 
     /** Writes the first row, and tells the other servers of it. */
-    void signOn() {
+    Promise<BatchReply> signOn() {
         isSignedOn = true;
-        putRow().then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
+        return putRow(kv).then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
     }
 
     /**
@@ -66,16 +69,23 @@ final class SqlInstance {
     void showDraining() {
         isDraining = true;
         if (isSignedOn && context.server().version().isAtLeast(InstanceRecord.HAS_DRAINING)) {
-            putRow().then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
+            putRow(kv).then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
         }
     }
 
-    private Promise<BatchReply> putRow() {
+    /**
+     * Writes the row over {@code port}, unless it has been written since: one that waited out an
+     * outage would take back time that the server's lease counts on.
+     */
+    Promise<BatchReply> putRow(KvPort port) {
         InstanceRecord record = new InstanceRecord(
                 setup.binary(), setup.services().wallNanos() + INSTANCE_LIFE_NANOS, isDraining);
-        return kv.send(List.of(new KvRequest.Put(
-                SystemTables.sqlInstance(context.server().tenant(), setup.node()),
-                record.encode(context.server().version()))));
+        Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
+        Timestamp sentAt =
+                setup.storage().clock().peek().plusNanos(setup.storage().maxOffsetNanos());
+        return port.send(List.of(
+                new KvRequest.Refresh(Span.of(key), sentAt),
+                new KvRequest.Put(key, record.encode(context.server().version()))));
     }
 
     /** Takes the row back. The answer, good or bad, ends the server. */

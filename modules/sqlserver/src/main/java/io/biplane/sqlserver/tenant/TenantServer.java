@@ -16,6 +16,7 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ddl.CatalogCache;
+import io.biplane.sql.exec.Promise;
 import io.biplane.sql.flow.FlowPlans;
 import io.biplane.sql.session.TenantSql;
 import io.biplane.sql.types.KeyEncoding;
@@ -34,6 +35,7 @@ import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,12 +61,13 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private final TimerScheduler<TenantServerProtocol.Command> timers;
     private final TenantServerSetup setup;
-    private final ActorRef<TenantServerProtocol.Event> parent;
+    private final Parent parent;
     private final ServerState state;
     private final KvPort kv;
     private final CoordinatorClient coordinator;
     private final CatalogCache catalogCache;
     private final SqlInstance instance;
+    private final LeaseManager leases;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
     private final ActorRef<FlowServer.Command> flowServer;
@@ -72,13 +75,21 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final ClientSessions sessions;
     private final ReadQueue<TenantServerProtocol.Refresh> reads = new ReadQueue<>();
 
+    /**
+     * What outlasts a server.
+     *
+     * @param events told how the server is
+     * @param commits its own and its predecessors'
+     */
+    record Parent(ActorRef<TenantServerProtocol.Event> events, OpenCommits commits) {}
+
     private TenantServer(
             ActorContext<TenantServerProtocol.Command> context,
             TimerScheduler<TenantServerProtocol.Command> timers,
             TenantServerSetup setup,
             TenantRecord tenant,
             TenantServerProtocol.OverridesChanged initial,
-            ActorRef<TenantServerProtocol.Event> parent) {
+            Parent parent) {
         super(context);
         this.timers = timers;
         this.setup = setup;
@@ -86,13 +97,14 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.state = new ServerState(setup, tenant, initial);
         ActorRef<KvClient.Command> client = context.spawn(
                 setup.storage().client().apply(tenant.id(), state.live()), "kv-client");
+        this.leases = new LeaseManager(setup, state, parent.commits(), this::renewInstance);
         KvPort.Setup ports = new KvPort.Setup(
                 tenant.id(),
                 client,
                 setup.storage().clock(),
                 setup.storage().maxOffsetNanos(),
                 setup.storage().ids(),
-                key -> state.rows().descriptor(key),
+                leases,
                 state::settings);
         this.kv = new KvPort(
                 ports,
@@ -103,7 +115,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 context.messageAdapter(
                         CoordinatorClient.Answer.class,
                         TenantServerProtocol.CoordinatorAnswered::new));
-        NodeEnvironment environment = new NodeEnvironment(setup, state.users());
+        NodeEnvironment environment = new NodeEnvironment(setup, state.users(), leases);
         Key tenantPrefix = KeyEncoding.tenantPrefix(tenant.id().value());
         TenantSql sql = TenantSql.create(
                 new TenantIdentity(tenant.id().value(), tenant.name()), tenantPrefix, environment);
@@ -128,6 +140,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
     }
 
+    private Promise<BatchReply> renewInstance(KvPort port) {
+        return instance.putRow(port);
+    }
+
     private FlowServer.Setup flowSetup(KvPort.Setup ports, NodeEnvironment environment) {
         ActorRef<TenantServerProtocol.Command> self = getContext().getSelf();
         return new FlowServer.Setup(
@@ -147,11 +163,11 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
      *
      * @param initial what the system virtual cluster imposes at this moment
      */
-    public static Behavior<TenantServerProtocol.Command> create(
+    static Behavior<TenantServerProtocol.Command> create(
             TenantServerSetup setup,
             TenantRecord tenant,
             TenantServerProtocol.OverridesChanged initial,
-            ActorRef<TenantServerProtocol.Event> parent) {
+            Parent parent) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             TenantServer server = new TenantServer(context, timers, setup, tenant, initial, parent);
             server.readIf(server.reads.begin());
@@ -189,17 +205,15 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private void onRead(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
             OwnRows rows = OwnRows.read(state.tenant(), ok.responses());
-            // A table that came and went between two reads makes no difference between them.
-            if (!rows.descriptors().equals(state.rows().descriptors())
-                    || catalogCache
-                            .cached()
-                            .filter(copy -> rows.lacksAnyOf(state.tenant(), copy))
-                            .isPresent()) {
+            List<TenantServerProtocol.Refresh> waiters = reads.onRead();
+            if (mayOutdateCatalog(rows)) {
                 catalogCache.invalidate();
+            } else if (!waiters.isEmpty()) {
+                catalogCache.distrustLoads();
             }
             state.rows(rows);
             registry.peers().instances(rows.instances());
-            onRowsRead();
+            onRowsRead(waiters);
         } else {
             reads.onFailure();
             if (!state.isLeaving()) {
@@ -208,17 +222,35 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         }
     }
 
+    /**
+     * A table that came and went between two reads makes no difference between them. It may be in
+     * the copy, or in one that is on its way; and without a lease nobody has waited for this
+     * server.
+     */
+    private boolean mayOutdateCatalog(OwnRows rows) {
+        return leases.held().isEmpty()
+                || !rows.descriptors().equals(state.rows().descriptors())
+                || catalogCache
+                        .cached()
+                        .filter(copy -> rows.lacksAnyOf(state.tenant(), copy))
+                        .isPresent();
+    }
+
     private Behavior<TenantServerProtocol.Command> onInstancesChanged() {
         readIf(reads.onChange());
         return this;
     }
 
-    private void onRowsRead() {
-        reads.onRead()
-                .forEach(waiter ->
-                        waiter.replyTo().tell(new TenantServerProtocol.Refreshed(waiter.id())));
+    private void onRowsRead(List<TenantServerProtocol.Refresh> waiters) {
+        leases.onRead(waiters.stream()
+                .<Runnable>map(waiter -> () ->
+                        waiter.replyTo().tell(new TenantServerProtocol.Refreshed(waiter.id())))
+                .toList());
         if (state.isStarting()) {
             begin();
+        } else if (leases.held().isEmpty() && !state.isLeaving()) {
+            // The range answers again: statements are slow until the row is renewed.
+            instance.heartbeat();
         }
         readIf(reads.beginNext());
     }
@@ -233,7 +265,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         Optional<String> refusal = VersionRules.refusalToServe(setup.binary(), state.version());
         if (refusal.isPresent()) {
             setup.services().emit(new SqlServerChange.ServerRefused(state.name(), refusal.get()));
-            parent.tell(new TenantServerProtocol.Refused(state.record(), refusal.get()));
+            parent.events().tell(new TenantServerProtocol.Refused(state.record(), refusal.get()));
             return;
         }
         state.serve();
@@ -246,14 +278,15 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         timers.startSingleTimer(TenantServerProtocol.Timer.STATISTICS, statistics.untilNext());
         timers.startSingleTimer(
                 TenantServerProtocol.Timer.KEEP_ALIVE, sessions.keepAlive().interval());
-        instance.signOn();
+        instance.signOn().then(answered -> readIf(reads.onChange()));
         instance.gossip(false);
-        parent.tell(new TenantServerProtocol.Serving(
-                state.record(),
-                getContext()
-                        .messageAdapter(
-                                ConnectProtocol.ToServer.class,
-                                TenantServerProtocol.Connect::new)));
+        parent.events()
+                .tell(new TenantServerProtocol.Serving(
+                        state.record(),
+                        getContext()
+                                .messageAdapter(
+                                        ConnectProtocol.ToServer.class,
+                                        TenantServerProtocol.Connect::new)));
     }
 
     private void repeat(TenantServerProtocol.Timer timer, Duration interval) {
@@ -362,7 +395,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
         @Override
         public void report(ServerDrain.Phase phase, int left) {
-            parent.tell(new TenantServerProtocol.Draining(state.record(), phase, left));
+            parent.events().tell(new TenantServerProtocol.Draining(state.record(), phase, left));
         }
     }
 
@@ -381,7 +414,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         state.tenant(), state.name(), setup.node()));
         statistics.run().then(written -> {
             timers.cancelAll();
-            instance.signOff().onComplete(outcome -> state.end());
+            // While a commit may be on its way the row stays, so that schema changes wait.
+            Promise<BatchReply> last =
+                    parent.commits().areOver() ? instance.signOff() : instance.putRow(kv);
+            last.onComplete(outcome -> state.end());
         });
         return this;
     }

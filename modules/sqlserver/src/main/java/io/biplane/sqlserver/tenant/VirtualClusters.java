@@ -59,6 +59,8 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     /** Servers that failed or were refused and wait for their next start. */
     private final TreeSet<TenantId> pausing = new TreeSet<>();
 
+    private final TreeMap<TenantId, OpenCommits> commits = new TreeMap<>();
+
     /** The newest copy of the control state; what is wanted to run. */
     private ControlState control;
 
@@ -99,7 +101,10 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @TraceName("virtual-clusters.crash")
     public record Crash(String virtualCluster) implements Command {}
 
-    /** Has a server read its own rows; answered at once when there is no such server here. */
+    /**
+     * Has a server read its own rows; when there is no such server here, answered at once, or not
+     * at all if a commit of the last one may be on its way.
+     */
     @TraceName("virtual-clusters.refresh")
     public record Refresh(
             long id, TenantId tenant, ActorRef<TenantServerProtocol.Refreshed> replyTo)
@@ -244,11 +249,18 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         ActorRef<TenantServerProtocol.Command> server = getContext()
                 .spawn(
                         Behaviors.supervise(TenantServer.create(
-                                        setup, tenant, overrides(tenant.id()), events))
+                                        setup,
+                                        tenant,
+                                        overrides(tenant.id()),
+                                        new TenantServer.Parent(events, commitsOf(tenant.id()))))
                                 .onFailure(TenantServer.TenantFailure.class, FAILS_AS_ASKED),
                         tenant.name());
         getContext().watch(server);
         entries.put(tenant.id(), new Entry(tenant, server));
+    }
+
+    private OpenCommits commitsOf(TenantId tenant) {
+        return commits.computeIfAbsent(tenant, first -> new OpenCommits(setup.storage()));
     }
 
     private TenantServerProtocol.OverridesChanged overrides(TenantId tenant) {
@@ -385,10 +397,10 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
 
     private Behavior<Command> onRefresh(Refresh refresh) {
         Entry entry = entries.get(refresh.tenant());
-        if (entry == null) {
-            refresh.replyTo().tell(new TenantServerProtocol.Refreshed(refresh.id()));
-        } else {
+        if (entry != null) {
             entry.server.tell(new TenantServerProtocol.Refresh(refresh.id(), refresh.replyTo()));
+        } else if (commitsOf(refresh.tenant()).areOver()) {
+            refresh.replyTo().tell(new TenantServerProtocol.Refreshed(refresh.id()));
         }
         return this;
     }

@@ -40,6 +40,7 @@ public final class KvPort implements KvConnection {
     private final ActorRef<BatchAnswer> answers;
     private final TreeMap<Long, Promise<BatchReply>> pending = new TreeMap<>();
     private long lastRequestId;
+    private Promise<?> lastCommit = Promise.ready(true);
     /** Told the id of each batch as it is sent. */
     private Consumer<TxnId> onSend = batch -> {};
 
@@ -51,7 +52,7 @@ public final class KvPort implements KvConnection {
      * @param clock the node's
      * @param maxOffsetNanos greatest difference of two nodes' clocks
      * @param ids names transactions
-     * @param watched rows whose guards need no round trip
+     * @param leases by which transactions write to tables
      * @param settings those that count now
      */
     public record Setup(
@@ -60,13 +61,8 @@ public final class KvPort implements KvConnection {
             HybridClock clock,
             long maxOffsetNanos,
             ProcessIds ids,
-            WatchedRows watched,
-            Supplier<SettingsSnapshot> settings) {
-        /** The same with watched rows. */
-        public Setup watching(WatchedRows rows) {
-            return new Setup(tenant, client, clock, maxOffsetNanos, ids, rows, settings);
-        }
-    }
+            DescriptorLeases leases,
+            Supplier<SettingsSnapshot> settings) {}
 
     /** @param answers reference to the owning actor that brings answers to {@link #onAnswer} */
     public KvPort(Setup setup, ActorRef<BatchAnswer> answers) {
@@ -111,11 +107,27 @@ public final class KvPort implements KvConnection {
     /** Reads at {@code readAt}, with values up to {@code uncertainTo} in doubt. */
     public Promise<BatchReply> send(
             List<KvRequest> requests, Timestamp readAt, Timestamp uncertainTo) {
+        return send(new BatchRequest(
+                setup.tenant(), setup.ids().nextTxn(), readAt, uncertainTo, requests));
+    }
+
+    /** Writes at a time the leaseholder chooses, if that is below {@code deadline}. */
+    Promise<BatchReply> sendUntil(List<KvRequest> requests, Timestamp deadline) {
+        Promise<BatchReply> answer = send(new BatchRequest(
+                setup.tenant(),
+                setup.ids().nextTxn(),
+                Timestamp.ZERO,
+                Timestamp.ZERO,
+                requests,
+                deadline));
+        lastCommit = answer;
+        return answer;
+    }
+
+    private Promise<BatchReply> send(BatchRequest batch) {
         long id = ++lastRequestId;
         Promise<BatchReply> promise = Promise.pending();
         pending.put(id, promise);
-        BatchRequest batch = new BatchRequest(
-                setup.tenant(), setup.ids().nextTxn(), readAt, uncertainTo, requests);
         onSend.accept(batch.txn());
         setup.client().tell(new KvClient.Send(batch, id, answers));
         return promise;
@@ -127,6 +139,11 @@ public final class KvPort implements KvConnection {
         Invariant.check(
                 promise != null, () -> "answer to request " + answer.requestId() + " twice");
         promise.complete(answer.reply());
+    }
+
+    /** Whether the last commit of a transaction has no answer yet. */
+    public boolean isCommitting() {
+        return !lastCommit.isComplete();
     }
 
     /** Requests without an answer yet. */

@@ -10,18 +10,21 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -165,7 +168,9 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public void guard(Key key, long version) {
         checkOpen();
-        guards.put(key, version);
+        // Earlier statements have written by theirs, unless the new version is this transaction's
+        // own.
+        guards.merge(key, version, writes.covers(key) ? Math::max : Math::min);
     }
 
     @Override
@@ -175,12 +180,34 @@ final class OptimisticTransaction implements KvTransaction {
         if (writes.insertClash().isPresent()) {
             return Promise.ready(new CommitResult.KeyExists(writes.insertClash().get()));
         }
-        return checkGuards().flatMap(failed -> {
+        DescriptorLeases leases = port.setup().leases();
+        Optional<Lease> held = leases.held();
+        if (guards.isEmpty() || writes.isEmpty()) {
+            SortedMap<Key, Long> versions =
+                    held.map(Lease::versions).orElse(Collections.emptySortedMap());
+            return commitBy(new Lease(Timestamp.MAX, versions), () -> {});
+        }
+        return (held.isPresent() ? Promise.ready(held) : leases.acquire(port))
+                .flatMap(lease -> lease.isPresent()
+                        ? commitBy(lease.get(), leases.use(lease.get(), guards))
+                        : Promise.ready(new CommitResult.Conflict("liveness session expired")));
+    }
+
+    /** @param known is run unless writes may still take effect */
+    private Promise<CommitResult> commitBy(Lease lease, Runnable known) {
+        Promise<CommitResult> result = checkGuards(lease.versions()).flatMap(failed -> {
             if (failed.isPresent()) {
                 return Promise.ready(new CommitResult.GuardFailed(failed.get()));
             }
-            return writes.isEmpty() ? commitReads() : commitWrites();
+            return writes.isEmpty() ? commitReads() : commitWrites(lease.expiration());
         });
+        result.onComplete(outcome -> {
+            if (!(outcome instanceof Promise.Failure<CommitResult> failure)
+                    || failure.error().state() != SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+                known.run();
+            }
+        });
+        return result;
     }
 
     /** A table that this transaction has made is as its later statements know it. */
@@ -191,17 +218,16 @@ final class OptimisticTransaction implements KvTransaction {
                         .isPresent();
     }
 
-    /** The first guard that does not hold. Watched rows are compared here, others are read. */
-    private Promise<Optional<Key>> checkGuards() {
-        List<Key> unwatched = new ArrayList<>();
+    /** The first guard that does not hold. Leased versions are compared here, others are read. */
+    private Promise<Optional<Key>> checkGuards(SortedMap<Key, Long> leased) {
+        List<Key> unleased = new ArrayList<>();
         for (Map.Entry<Key, Long> guard : guards.entrySet()) {
-            OptionalLong seen = port.setup().watched().lastSeen(guard.getKey());
-            boolean holds = seen.isPresent() && seen.getAsLong() == guard.getValue();
+            boolean holds = guard.getValue().equals(leased.get(guard.getKey()));
             if (!holds && !isWritten(guard.getKey(), guard.getValue())) {
-                unwatched.add(guard.getKey());
+                unleased.add(guard.getKey());
             }
         }
-        return firstBroken(unwatched, 0);
+        return firstBroken(unleased, 0);
     }
 
     private Promise<Optional<Key>> firstBroken(List<Key> keys, int index) {
@@ -225,7 +251,7 @@ final class OptimisticTransaction implements KvTransaction {
         return Promise.ready(new CommitResult.Committed(Timestamp.ZERO));
     }
 
-    private Promise<CommitResult> commitWrites() {
+    private Promise<CommitResult> commitWrites(Timestamp deadline) {
         Optional<SqlError> refusal = LockBudget.refusal(
                 writes.keys(), writes.keyBytes(), port.setup().settings().get());
         if (refusal.isPresent()) {
@@ -236,7 +262,7 @@ final class OptimisticTransaction implements KvTransaction {
             requests.add(new KvRequest.Refresh(span, snapshot.readAt()));
         }
         requests.addAll(writes.requests());
-        return port.send(requests).map(this::onCommitted);
+        return port.sendUntil(requests, deadline).map(this::onCommitted);
     }
 
     private CommitResult onCommitted(BatchReply reply) {
@@ -246,6 +272,9 @@ final class OptimisticTransaction implements KvTransaction {
         }
         if (reply instanceof BatchReply.RefreshFailed) {
             return new CommitResult.Conflict("RETRY_SERIALIZABLE");
+        }
+        if (reply instanceof BatchReply.DeadlineExceeded) {
+            return new CommitResult.Conflict("RETRY_COMMIT_DEADLINE_EXCEEDED");
         }
         if (reply instanceof BatchReply.ConditionFailed failed) {
             return new CommitResult.KeyExists(failed.key());

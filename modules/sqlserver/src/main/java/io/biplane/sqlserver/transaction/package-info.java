@@ -15,14 +15,15 @@
  * retries, which are SQL's.
  *
  * <p>Invariants: each promise completes once, in the session's actor; a batch that writes keeps one
- * {@code TxnId} however often it is sent; no key outside the tenant's span is ever asked for (and
- * the wall would refuse it).
+ * {@code TxnId} however often it is sent, and writes to tables only before the lease on their
+ * descriptors expires; no key outside the tenant's span is ever asked for (and the wall would
+ * refuse it).
  *
  * <p>Thread and time: the session's actor; read times from the node's hybrid clock.
  *
  * <p>Sources: Kung and Robinson, "On Optimistic Methods for Concurrency Control" (1981);
  * CockroachDB's refresh and uncertainty interval (docs/reference/operations.md §8).
  *
- * <p>Decisions: docs/decisions/0061.
+ * <p>Decisions: docs/decisions/0061, docs/decisions/0353.
  */
 package io.biplane.sqlserver.transaction;

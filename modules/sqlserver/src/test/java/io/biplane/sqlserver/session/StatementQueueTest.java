@@ -27,16 +27,6 @@ class StatementQueueTest {
         assertThat(queue.next(!BUSY, AT_REST)).isEqualTo(Other.WAIT);
     }
 
-    @Test
-    void when_aSchemaChangeIsNotKnownEverywhere_then_nothingBegins() {
-        queue.publish();
-        queue.add(statement(1));
-
-        assertThat(queue.next(!BUSY, AT_REST)).isEqualTo(Other.WAIT);
-        queue.published();
-        assertThat(queue.next(!BUSY, AT_REST)).isEqualTo(new Begin(statement(1)));
-    }
-
     /**
      * An open transaction may go on while the server drains: its statements begin, others do not.
      */

@@ -140,6 +140,11 @@ final class TestClient {
         system.tell(SessionProtocol.Cancel.INSTANCE);
     }
 
+    /** Hangs up. */
+    void close() {
+        system.tell(SessionProtocol.Close.INSTANCE);
+    }
+
     /** Runs a statement and waits for its result. */
     StatementResult execute(String sql, Object... parameters) {
         int before = replies.size();

@@ -1,0 +1,111 @@
+package io.biplane.sqlserver.tenant;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.InstanceRecord;
+import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.transaction.DescriptorLeases;
+import io.biplane.sqlserver.transaction.KvPort;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * A SQL server's lease on all descriptors: those that it has last read, until its instance's row
+ * expires as that same read showed it. Source: CockroachDB {@code lease.Manager}, whose leases last
+ * as long as the instance's session since v24.1.
+ *
+ * <p>State: who waits for commits that go by an old version. Called by the server and by its
+ * sessions, on one thread.
+ */
+final class LeaseManager implements DescriptorLeases {
+    private final TenantServerSetup setup;
+    private final ServerState state;
+    private final Function<KvPort, Promise<BatchReply>> heartbeat;
+    private final OpenCommits commits;
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    /** @param heartbeat renews the instance's row over a port */
+    LeaseManager(
+            TenantServerSetup setup,
+            ServerState state,
+            OpenCommits commits,
+            Function<KvPort, Promise<BatchReply>> heartbeat) {
+        this.commits = commits;
+        this.setup = setup;
+        this.state = state;
+        this.heartbeat = heartbeat;
+    }
+
+    @Override
+    public Optional<Lease> held() {
+        OwnRows rows = state.rows();
+        return Optional.ofNullable(rows.instances().get(setup.node()))
+                .flatMap(own -> lease(own, rows.descriptors()));
+    }
+
+    /**
+     * A late heartbeat may take the maximum offset back from the row. Its holder lets a lease go
+     * earlier still, by as much as another clock may be ahead.
+     */
+    private Optional<Lease> lease(InstanceRecord own, SortedMap<Key, Long> versions) {
+        long offsetNanos = setup.storage().maxOffsetNanos();
+        long untilNanos = own.expiresAtNanos() - offsetNanos;
+        return setup.storage().clock().peek().wallNanos() + offsetNanos < untilNanos
+                ? Optional.of(new Lease(Timestamp.of(untilNanos), versions))
+                : Optional.empty();
+    }
+
+    /** The row says what counts: the heartbeat may have been overtaken, or not be answered. */
+    @Override
+    public Promise<Optional<Lease>> acquire(KvPort port) {
+        KvRequest read = new KvRequest.Get(SystemTables.sqlInstance(state.tenant(), setup.node()));
+        return heartbeat
+                .apply(port)
+                .flatMap(written -> port.send(List.of(read)))
+                .map(reply -> {
+                    if (!(reply instanceof BatchReply.Ok ok)) {
+                        throw KvPort.errorOf(reply).toException();
+                    }
+                    return ((KvResponse.Value) ok.responses().get(0))
+                            .value()
+                            .map(InstanceRecord::decode)
+                            .flatMap(own -> lease(own, Collections.emptySortedMap()));
+                });
+    }
+
+    @Override
+    public Runnable use(Lease lease, SortedMap<Key, Long> guards) {
+        Runnable known = commits.add(lease.expiration(), guards);
+        return () -> {
+            known.run();
+            release();
+        };
+    }
+
+    /**
+     * The descriptors have been read anew.
+     *
+     * @param released each is run once no commit by an older version can take effect any more
+     */
+    void onRead(List<Runnable> released) {
+        commits.expire();
+        waiting.addAll(released);
+        release();
+    }
+
+    private void release() {
+        if (!waiting.isEmpty() && !commits.hasOneOlderThan(state.rows().descriptors())) {
+            waiting.forEach(Runnable::run);
+            waiting.clear();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.biplane.testbed.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
+import io.biplane.kernel.fault.ActiveFault;
+import io.biplane.kernel.fault.HostFault;
+import io.biplane.node.drain.DrainOptions;
+import io.biplane.sql.error.SqlError;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/** A table is changed on n1 while n3, which has used it, is in trouble (docs/decisions/0353). */
+class DescriptorLeasesTest {
+    private static final String CREATE = "CREATE TABLE t (k INT8 PRIMARY KEY, v STRING)";
+
+    private TestCluster test;
+    private TestClient changer;
+    private TestClient user;
+
+    /** The second table lies in one range, whose lease is on n2; all others are on n1. */
+    @BeforeEach
+    void up() {
+        test = TestCluster.up(TestCluster.standard(TestCluster.V25_4));
+        RangeId rows = test.cluster.tableRanges("main", 1).get(0).id();
+        test.cluster
+                .ranges()
+                .forEach(range -> test.cluster.transferLease(
+                        range.id(), new NodeId(range.id().equals(rows) ? 2 : 1)));
+        changer = test.client("c1");
+        user = test.client("c2");
+        changer.connect("n1", "main");
+        user.connect("n3", "main");
+        seconds(changer, "CREATE TABLE other (k INT8 PRIMARY KEY)");
+        seconds(changer, CREATE);
+        test.runFor(2);
+        seconds(user, "INSERT INTO t VALUES (0, 'old')");
+        seconds(user, "DELETE FROM t WHERE k = 0");
+    }
+
+    @AfterEach
+    void down() {
+        test.close();
+    }
+
+    /** A row is renewed each 13 s for 40 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DROP TABLE t                                              | 27 | 41
+            CREATE INDEX by_v ON t (v)                                | 27 | 42
+            BEGIN; DROP TABLE t; CREATE TABLE u (k INT8); COMMIT      | 27 | 41
+            CREATE TABLE u (k INT8)                                   |  0 |  1
+            BEGIN; CREATE TABLE u (k INT8); COMMIT                    |  0 |  1
+            BEGIN; DROP TABLE t; ROLLBACK                             |  0 |  1
+            """)
+    void when_aNodeIsDead_then_whatReplacesADescriptorWaitsForItsLease(
+            String statements, double least, double most) {
+        test.cluster.node("n3").kill();
+
+        assertThat(seconds(changer, statements.split("; "))).isBetween(least, most);
+    }
+
+    @Test
+    void when_theLeaseOfADeadNodeHasRunOut_then_nobodyWaitsForIt() {
+        test.cluster.node("n3").kill();
+        test.runFor(41);
+
+        assertThat(seconds(changer, "DROP TABLE t")).isLessThan(1);
+    }
+
+    @Test
+    void when_aDeadNodeIsBack_then_theWaitEnds() {
+        test.cluster.node("n3").kill();
+        test.sim.at(test.sim.nowNanos() + 3_000_000_000L, test.cluster.node("n3")::boot);
+
+        assertThat(seconds(changer, "DROP TABLE t")).isBetween(3.0, 15.0);
+    }
+
+    /** Its sessions go on meanwhile: for long, without a lease, and take one for each commit. */
+    @ParameterizedTest
+    @CsvSource({"3, 3, 4", "90, 27, 41"})
+    void when_aServerIsStuck_then_itsSessionsUseNoTableThatIsSaidToBeGone(
+            long stuckSeconds, double least, double most) {
+        seconds(user, "INSERT INTO t VALUES (1, 'old')", "SELECT k FROM t");
+        ActiveFault stuck = stall("");
+        test.sim.at(test.sim.nowNanos() + stuckSeconds * 1_000_000_000L, stuck::end);
+
+        assertThat(seconds(changer, "DROP TABLE t", CREATE)).isBetween(least, most + 1);
+
+        assertThat(user.execute("SELECT k FROM t").rows()).isEmpty();
+        seconds(user, "INSERT INTO t VALUES (2, 'new')");
+        assertThat(changer.execute("SELECT k FROM t").rows()).hasToString("[[2]]");
+    }
+
+    @Test
+    void when_aTableComesAndGoesBetweenTwoReadsOfAServer_then_itIsGoneThereToo() {
+        ActiveFault stuck = stall("");
+        seconds(changer, "CREATE TABLE u (k INT8 PRIMARY KEY)");
+        seconds(user, "SELECT * FROM u");
+        test.sim.at(test.sim.nowNanos() + 1_000_000_000L, stuck::end);
+
+        seconds(changer, "DROP TABLE u");
+
+        assertThat(user.execute("SELECT * FROM u").error().map(SqlError::code)).contains("42P01");
+    }
+
+    /** The session stops at each point of its way to the catalog, and goes on after the drop. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT * FROM u%d", "SELECT relname FROM pg_class"})
+    void when_aCatalogWithATableThatCameAndWentIsOnItsWay_then_itIsNotKept(String loading) {
+        for (int round = 0; round < 12; round++) {
+            String select = "SELECT * FROM u" + round;
+            seconds(user, "SELECT * FROM t");
+            ActiveFault server = stall("");
+            seconds(changer, "CREATE TABLE u" + round + " (k INT8 PRIMARY KEY)");
+            int replies = user.replies.size();
+            user.send(loading.formatted(round));
+            test.runFor(round * 0.0004);
+            ActiveFault session = stall("/session-1");
+            test.sim.at(test.sim.nowNanos() + 100_000_000L, server::end);
+            seconds(changer, "DROP TABLE u" + round);
+            session.end();
+            test.runUntil(() -> user.replies.size() > replies, 5);
+
+            assertThat(user.execute(select).error().map(SqlError::code))
+                    .as(select)
+                    .contains("42P01");
+        }
+    }
+
+    @Test
+    void when_nobodyLearnsTheOutcomeOfACommit_then_itHoldsUpNothingAfterItsDeadline() {
+        user.send("UPSERT INTO t VALUES (1, 'a')");
+        test.runFor(0.001);
+        stall("/session-1");
+        test.runFor(42);
+        seconds(changer, "DELETE FROM t WHERE k = 1");
+
+        assertThat(seconds(changer, "CREATE INDEX by_v ON t (v)")).isLessThan(1);
+    }
+
+    /** The server hears of the index at once; its commit without an entry is still on its way. */
+    @Test
+    void when_aCommitIsUnderWay_then_anIndexWaitsForIt() {
+        test.sim.network().delay(List.of("n3"), List.of("n2"), 300_000_000L);
+        user.send("UPSERT INTO t VALUES (1, 'a')");
+        test.runFor(0.01);
+
+        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
+                .as("the table has a row by then")
+                .contains("0A000");
+    }
+
+    @Test
+    void when_aCommitOutlastsItsLease_then_itIsRefusedAndMadeAgainWithTheIndex() {
+        ActiveFault stuck = stall("/kv-client");
+        int replies = user.replies.size();
+        user.send("UPSERT INTO t VALUES (1, 'a')");
+
+        assertThat(seconds(changer, "CREATE INDEX by_v ON t (v)")).isBetween(27.0, 42.0);
+        stuck.end();
+        test.runUntil(() -> user.replies.size() > replies, 5);
+
+        assertThat(user.replies.get(replies).result().error()).isEmpty();
+        assertThat(changer.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasToString("[[1]]");
+    }
+
+    @Test
+    void when_aTransactionWritesBeforeAndAfterAnIndexIsMade_then_itIsRefused() {
+        seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'a')");
+        seconds(changer, "CREATE INDEX by_v ON t (v)");
+        seconds(user, "INSERT INTO t VALUES (2, 'a')");
+
+        assertThat(user.execute("COMMIT").error().map(SqlError::code)).contains("40001");
+    }
+
+    /** The system's tables share a range with their descriptors. */
+    @Test
+    void when_aTransactionWritesBeforeAndAfterItsOwnIndex_then_itCommits() {
+        TestClient operator = test.client("c3");
+        operator.connect("n3", "system");
+
+        seconds(
+                operator,
+                "BEGIN",
+                "CREATE TABLE u (k INT8 PRIMARY KEY, v STRING)",
+                "INSERT INTO u VALUES (1, 'a')",
+                "DELETE FROM u WHERE k = 1",
+                "CREATE INDEX u_by_v ON u (v)",
+                "INSERT INTO u VALUES (2, 'a')",
+                "COMMIT");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash, 300", "drain, 8000"})
+    void when_aCommitOutlastsItsServer_then_anIndexWaitsForIt(String end, long delayMillis) {
+        seconds(changer, "SET CLUSTER SETTING server.shutdown.transactions.timeout = '1s'");
+        test.sim.network().delay(List.of("n3"), List.of("n2"), delayMillis * 1_000_000L);
+        user.send("UPSERT INTO t VALUES (1, 'a')");
+        test.runFor(0.01);
+        if (end.equals("crash")) {
+            test.cluster.node("n3").crashTenant("main");
+        } else {
+            test.cluster.node("n3").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runUntil(() -> !test.cluster.node("n3").hasSqlServer("main"), 5);
+        }
+
+        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
+                .as("the table has a row by then")
+                .contains("0A000");
+    }
+
+    @Test
+    void when_aClientHangsUpAmidItsCommit_then_nothingIsHeldUp() {
+        user.send("UPSERT INTO t VALUES (1, 'a')");
+        test.runFor(0.001);
+        user.close();
+        test.runFor(1);
+        assertThat(changer.execute("DELETE FROM t WHERE k = 1").commandTag()).isEqualTo("DELETE 1");
+
+        assertThat(seconds(changer, "CREATE INDEX by_v ON t (v)")).isLessThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void when_aChangeTimesOutWhileItWaits_then_itGoesOnInTheBackground(boolean hangsUp) {
+        test.cluster.node("n3").kill();
+        seconds(changer, "SET statement_timeout = '2s'");
+        long beginNanos = test.sim.nowNanos();
+
+        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
+                .contains("40003");
+        assertThat(test.sim.nowNanos() - beginNanos).isLessThan(3_000_000_000L);
+
+        if (hangsUp) {
+            changer.close();
+        }
+        test.runFor(42);
+        TestClient other = test.client("c3");
+        other.connect("n2", "main");
+        assertThat(other.execute("EXPLAIN SELECT k FROM t WHERE v = 'a'").rows().toString())
+                .contains("by_v");
+    }
+
+    private ActiveFault stall(String child) {
+        return test.cluster
+                .node("n3")
+                .host()
+                .begin(new HostFault.StalledActor("/user/virtual-clusters/main" + child));
+    }
+
+    /** How long statements take, all of which succeed. */
+    private double seconds(TestClient client, String... statements) {
+        long beginNanos = test.sim.nowNanos();
+        for (String statement : statements) {
+            assertThat(client.execute(statement).error()).as(statement).isEmpty();
+        }
+        return (test.sim.nowNanos() - beginNanos) / 1e9;
+    }
+}
