@@ -15,5 +15,6 @@ clusters:
       maim.kv: [n1, n2, n3]
       system.liveness: [n1, n2, n3]
       system.kv: [n1, n2, n3]
+      main.system: [n1, n2, n3]
 load:
   kv: { workload: kv }

@@ -20,9 +20,10 @@ public sealed interface RangeRef {
     }
 
     /**
-     * A range of the control plane: {@code system.liveness}, {@code system.meta}.
+     * A range that no load has: {@code system.liveness}, {@code system.tables},
+     * {@code main.system}.
      *
-     * @param system name of the system virtual cluster
+     * @param system name of the virtual cluster whose it is
      */
     record OfSystem(String system, SystemRange range) implements RangeRef {
         @Override
@@ -48,6 +49,12 @@ public sealed interface RangeRef {
         /** Addresses all other ranges. */
         META,
         /** Holds the nodes' liveness records. */
-        LIVENESS
+        LIVENESS,
+        /** Holds the system virtual cluster's own tables: virtual clusters, settings, versions. */
+        TABLES,
+        /**
+         * Holds another virtual cluster's own tables: descriptors, users, settings, SQL instances.
+         */
+        SYSTEM
     }
 }

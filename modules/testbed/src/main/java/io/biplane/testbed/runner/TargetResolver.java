@@ -152,14 +152,25 @@ final class TargetResolver {
             SimCluster cluster = clusters.of(system.system());
             return Optional.of(new PlacedRange(
                     cluster,
-                    system.range() == RangeRef.SystemRange.META
-                            ? cluster.metaRange()
-                            : cluster.livenessRange()));
+                    switch (system.range()) {
+                        case META -> cluster.metaRange();
+                        case LIVENESS -> cluster.livenessRange();
+                        case TABLES -> cluster.systemTablesRange();
+                        case SYSTEM -> ownTables(cluster, clusters.within(system.system()));
+                    }));
         }
         RangeRef.ById byId = (RangeRef.ById) reference;
         SimCluster cluster = clusters.named(byId.cluster());
         return cluster.range(new RangeId(byId.rangeId()))
                 .map(range -> new PlacedRange(cluster, range));
+    }
+
+    /** Without virtualization they are the system's. */
+    private RangeDescriptor ownTables(SimCluster cluster, String virtualCluster) {
+        return cluster.ranges().stream()
+                .filter(range -> nameWithin(cluster, range.id()).equals(virtualCluster + ".system"))
+                .findFirst()
+                .orElseGet(cluster::systemTablesRange);
     }
 
     /**

@@ -249,6 +249,11 @@ record Known(
                             new RangeRef.ById(cluster.cluster(), Long.parseLong(number.group(1))))
                     .orElse(table);
         }
+        Optional<RangeRef.SystemRange> own = ownTables(table);
+        if (own.isPresent()) {
+            return new RangeRef.OfSystem(
+                    virtualCluster(table.virtualCluster(), position), own.get());
+        }
         RangeRef.OfTable found = new RangeRef.OfTable(
                 virtualCluster(table.virtualCluster(), position), table.table(), table.index());
         if (clusters.areSeveral() && !found.virtualCluster().contains(".")) {
@@ -257,6 +262,15 @@ record Known(
             checkTable(found, position);
         }
         return found;
+    }
+
+    /** What {@code system.tables} and {@code main.system} mean, unless a load has that name. */
+    private Optional<RangeRef.SystemRange> ownTables(RangeRef.OfTable table) {
+        boolean isSystem = ("." + table.virtualCluster()).endsWith("." + SYSTEM);
+        return Optional.of(isSystem ? RangeRef.SystemRange.TABLES : RangeRef.SystemRange.SYSTEM)
+                .filter(any -> table.table().equals(isSystem ? "tables" : SYSTEM)
+                        && table.index() == 1
+                        && !loadNames.contains(table.table()));
     }
 
     /** Reports a pinned range that does not exist. */
@@ -269,6 +283,13 @@ record Known(
                     pin.position(),
                     "tables of the system virtual cluster have no ranges of their own",
                     "system.meta and system.liveness can be pinned");
+            return;
+        }
+        if (ownTables(table).isPresent()) {
+            report(
+                    pin.position(),
+                    "a virtual cluster's own tables cannot be pinned",
+                    "move their lease with transfer_lease");
             return;
         }
         String prefix = clusters.areSeveral() ? cluster.name() + "." : "";
