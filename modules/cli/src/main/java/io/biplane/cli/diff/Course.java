@@ -6,6 +6,7 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
 import io.biplane.report.console.TraceLine;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.observe.MessageText;
 import io.biplane.testbed.runner.api.RunObserver;
 
 import java.util.Arrays;
@@ -65,11 +66,20 @@ final class Course implements RunObserver {
         });
     }
 
+    /**
+     * A packet that takes longer shows when it arrives, where the difference can be told in time.
+     */
+    private static String content(TraceEvent event) {
+        return event instanceof TraceEvent.PacketVerdict packet
+                ? MessageText.of(packet.message())
+                : TraceLine.content(event);
+    }
+
     private void read(TraceEvent event, Simulation simulation) {
         recent.add(new Seen(count, simulation.eventCount(), event));
         int place = (int) (count % Meeting.STRETCH);
         digests[place] = simulation.trace().digest()
-                + (likeness == Likeness.CONTENT ? TraceLine.content(event).hashCode() : 0);
+                + (likeness == Likeness.CONTENT ? content(event).hashCode() : 0);
         count++;
         if (place == Meeting.STRETCH - 1 && meeting.isTogether()) {
             meeting.compare(digests.clone(), count - Meeting.STRETCH);

@@ -166,10 +166,10 @@ public final class DiffCommand implements Callable<Integer> {
                     .print("biplane: running " + pair.get(0).side().name() + " and "
                             + pair.get(1).side().name() + " until they part\n");
             environment.err().flush();
-            comparer.compare(pair.get(0), pair.get(1), Course.Likeness.DIGEST)
-                    .or(() -> mayDifferInContent
-                            ? comparer.compare(pair.get(0), pair.get(1), Course.Likeness.CONTENT)
-                            : Optional.empty())
+            comparer.compare(
+                            pair.get(0),
+                            pair.get(1),
+                            mayDifferInContent ? Course.Likeness.CONTENT : Course.Likeness.DIGEST)
                     .ifPresent(partings::add);
         }
         return partings;
