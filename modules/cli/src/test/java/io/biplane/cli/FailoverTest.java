@@ -66,10 +66,12 @@ final class FailoverTest {
         List<String> silent = rows("power_off", 1);
         String lease = "leader lease";
         for (List<String> lines : List.of(killed, silent)) {
-            assertThat(Stream.of("lease ended", "elected", "lease taken", "first served")
-                            .map(phase -> times(lines, lease, phase).get(0)))
-                    .isSorted()
-                    .doesNotHaveDuplicates();
+            List<Double> phases = Stream.of("lease ended", "elected", "lease taken", "first served")
+                    .map(phase -> times(lines, lease, phase).get(0))
+                    .toList();
+            assertThat(phases).isSorted();
+            // A request that waits for the lease is served at the instant at which it is taken.
+            assertThat(phases.subList(0, 3)).doesNotHaveDuplicates();
             assertThat(times(lines, lease, "noticed"))
                     .hasSameSizeAs(times(lines, lease, "first served"));
         }
