@@ -115,14 +115,13 @@ final class SchemaRunner {
     static <T> Promise<T> orUnknown(StatementBounds bounds, Promise<T> rest) {
         return bounds.cancellation()
                 .orCancelled(rest)
-                .recover(
-                        error -> Promise.failed(
-                                rest.isComplete()
-                                        ? error
-                                        : SqlError.of(
-                                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                                                error.message()
-                                                        + "; the schema change goes on in the background")));
+                .recover(error -> rest.isComplete() ? rest : Promise.failed(inBackground(error)));
+    }
+
+    private static SqlError inBackground(SqlError cancelled) {
+        return SqlError.of(
+                SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                cancelled.message() + "; the schema change goes on in the background");
     }
 
     /** Whether {@code table} has no rows now. */

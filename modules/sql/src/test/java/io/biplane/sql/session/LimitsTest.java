@@ -165,4 +165,26 @@ class LimitsTest {
                 .isEqualTo("query execution canceled due to statement timeout");
         assertThat(client.state()).isEqualTo(SessionState.ABORTED);
     }
+
+    @Test
+    void when_aSchemaChangeIsCancelledAtAnyStep_then_itFailsOnlyIfItIsNotStored() {
+        MemoryKv store = MemoryKv.deferred();
+        TestServer slow = TestServer.over(store);
+        SqlSession client = slow.session();
+        boolean wasOver = false;
+        for (int steps = 0; !wasOver; steps++) {
+            Promise<StatementResult> running =
+                    client.execute("CREATE TABLE t" + steps + " (k INT8 PRIMARY KEY)", List.of());
+            for (int step = 0; step < steps && !running.isComplete(); step++) {
+                store.runOne();
+            }
+            wasOver = running.isComplete();
+            client.cancel();
+            boolean isDone = slow.finish(running).isSuccess();
+            store.runPending();
+            assertThat(slow.run(client, "SELECT k FROM t" + steps).isSuccess())
+                    .as("after %d steps", steps)
+                    .isEqualTo(isDone);
+        }
+    }
 }

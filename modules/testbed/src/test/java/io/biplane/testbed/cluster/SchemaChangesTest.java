@@ -2,7 +2,11 @@ package io.biplane.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.sql.error.SqlError;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 /** Changes of tables on one node while another goes on with what it knew of them. */
 class SchemaChangesTest {
@@ -20,6 +24,34 @@ class SchemaChangesTest {
             assertThat(second.execute("INSERT INTO t VALUES (1, 'a')").error()).isEmpty();
             assertThat(first.execute("SELECT k FROM t WHERE v = 'a'").rows().toString())
                     .isEqualTo("[[1]]");
+        }
+    }
+
+    /**
+     * The second node is cut from the first and hears of no change; it reads the descriptors each
+     * second, and in some rounds not while the table is there.
+     */
+    @Test
+    void when_aTableComesAndGoesBetweenTwoReadsOfANode_then_itIsGoneThereToo() {
+        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
+            TestClient first = test.client("c1");
+            TestClient second = test.client("c2");
+            first.connect("n1", "main");
+            second.connect("n3", "main");
+            test.sim.network().partition(List.of("n1"), List.of("n3"));
+            test.runFor(20);
+            for (int round = 0; round < 6; round++) {
+                String select = "SELECT * FROM t" + round;
+                assertThat(first.execute("CREATE TABLE t" + round + " (k INT8 PRIMARY KEY)")
+                                .error())
+                        .isEmpty();
+                assertThat(second.execute(select).error()).isEmpty();
+                assertThat(first.execute("DROP TABLE t" + round).error()).isEmpty();
+                test.runFor(2.2);
+                assertThat(second.execute(select).error().map(SqlError::code))
+                        .as("round %d", round)
+                        .contains("42P01");
+            }
         }
     }
 
