@@ -81,10 +81,11 @@ final class SqlInstance {
         InstanceRecord record = new InstanceRecord(
                 setup.binary(), setup.services().wallNanos() + INSTANCE_LIFE_NANOS, isDraining);
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
-        Timestamp sentAt =
+        // Now, on the clock that is furthest ahead.
+        Timestamp sentBy =
                 setup.storage().clock().peek().plusNanos(setup.storage().maxOffsetNanos());
         return port.send(List.of(
-                new KvRequest.Refresh(Span.of(key), sentAt),
+                new KvRequest.Refresh(Span.of(key), sentBy),
                 new KvRequest.Put(key, record.encode(context.server().version()))));
     }
 

@@ -209,6 +209,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             if (mayOutdateCatalog(rows)) {
                 catalogCache.invalidate();
             } else if (!waiters.isEmpty()) {
+                // A copy on its way may have a table that came and went.
                 catalogCache.distrustLoads();
             }
             state.rows(rows);
@@ -224,8 +225,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     /**
      * A table that came and went between two reads makes no difference between them. It may be in
-     * the copy, or in one that is on its way; and without a lease nobody has waited for this
-     * server.
+     * the copy; and without a lease nobody has waited for this server.
      */
     private boolean mayOutdateCatalog(OwnRows rows) {
         return leases.held().isEmpty()
