@@ -56,6 +56,8 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("clock.waiting", "each restart has one");
         WITHOUT_A_WORD.put("cluster.refused", "no scenario starts the disk of another cluster");
         WITHOUT_A_WORD.put("connection.refused", "each machine that was wiped may have some");
+        WITHOUT_A_WORD.put("descriptor_lease.awaited", "few scenarios change schemas amid faults");
+        WITHOUT_A_WORD.put("descriptor_lease.ended", "descriptor_lease.awaited comes before it");
         WITHOUT_A_WORD.put("drain.phase", "drained is the end of them");
         WITHOUT_A_WORD.put("drain.remaining", "a count on the way, drained is its end");
         WITHOUT_A_WORD.put("fault.*", "what the timeline does is no coverage of it");

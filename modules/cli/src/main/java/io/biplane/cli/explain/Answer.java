@@ -87,6 +87,9 @@ record Answer(List<String> troubles, List<Outage> outages, List<Explained> opera
                 now.isPresent()
                         ? Optional.empty()
                         : Optional.of("nobody leads the Raft group of " + who);
+            case DESCRIPTOR_LEASE ->
+                now.map(wait -> "schema changes wait for the descriptor lease of " + who
+                        + ", since " + seconds(wait.fromNanos()));
             case CONNECTIONS -> Optional.empty();
             case BACKEND ->
                 now.map(state -> "the load balancer has marked " + who + " as " + since(state));

@@ -129,6 +129,40 @@ public sealed interface NodeChange extends StateChange {
         }
     }
 
+    /**
+     * A schema change waits for a SQL server that has a descriptor lease and does not answer in the
+     * usual half second.
+     */
+    record DescriptorLeaseAwaited(String virtualCluster, NodeId holder) implements NodeChange {
+        @Override
+        public String kind() {
+            return "descriptor_lease.awaited";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant", virtualCluster, "holder", holder);
+        }
+    }
+
+    /**
+     * A descriptor lease that a schema change has waited for is over.
+     *
+     * @param hasExpired else its holder has released it
+     */
+    record DescriptorLeaseEnded(String virtualCluster, NodeId holder, boolean hasExpired)
+            implements NodeChange {
+        @Override
+        public String kind() {
+            return "descriptor_lease.ended";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant", virtualCluster, "holder", holder, "expired", hasExpired);
+        }
+    }
+
     /** The drain of a node entered a step. */
     record NodeDrainEntered(NodeId node, NodeDrain.Step step) implements NodeChange {
         @Override

@@ -16,6 +16,7 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.settings.version.VersionRules;
+import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.tenant.TenantServerProtocol;
@@ -131,22 +132,19 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         void to(ClusterVersion version, Runnable durable);
     }
 
-    /** A question to several nodes. */
-    private static final class Round {
-        private final TreeSet<NodeId> missing;
-        private final TreeMap<NodeId, String> refusals = new TreeMap<>();
-        /** Who is asked again and again, until a wall time in nanoseconds. */
-        private final TreeMap<NodeId, Long> awaited = new TreeMap<>();
-
-        private final PeerRequest request;
-        private final RoundEnd end;
-
-        Round(TreeSet<NodeId> missing, PeerRequest request, RoundEnd end) {
-            this.request = request;
-            this.missing = missing;
-            this.end = end;
-        }
-    }
+    /**
+     * A question to several nodes.
+     *
+     * @param statement on whose behalf
+     * @param leases whose holders are asked again and again
+     */
+    private record Round(
+            CoordinatorClient.Question statement,
+            PeerRequest request,
+            TreeSet<NodeId> missing,
+            TreeMap<NodeId, String> refusals,
+            LeaseWait leases,
+            RoundEnd end) {}
 
     /** What follows a round. */
     @FunctionalInterface
@@ -217,12 +215,9 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         CoordinatorPort.Request request = question.request();
         if (request == CoordinatorPort.RefreshSystem.INSTANCE) {
             refresh(question, TenantId.SYSTEM);
-        } else if (request == CoordinatorPort.RefreshOwn.INSTANCE) {
+        } else if (request == CoordinatorPort.RefreshOwn.INSTANCE
+                || request instanceof CoordinatorPort.WaitForOneVersion) {
             refresh(question, question.tenant());
-        } else if (request instanceof CoordinatorPort.WaitForOneVersion wait) {
-            Round round = refresh(question, question.tenant());
-            round.awaited.putAll(wait.leases());
-            round.missing.addAll(wait.leases().keySet());
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
             raise(question, raise.to());
         } else if (request instanceof CoordinatorPort.AwaitStopped) {
@@ -232,8 +227,9 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         return this;
     }
 
-    private Round refresh(CoordinatorClient.Question question, TenantId tenant) {
-        return ask(
+    private void refresh(CoordinatorClient.Question question, TenantId tenant) {
+        ask(
+                question,
                 setup.nodes().members(),
                 new PeerRequest.RefreshRows(tenant),
                 REFRESH_LIMIT,
@@ -249,12 +245,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 return;
             }
             ask(
+                    question,
                     setup.nodes().members(),
                     new PeerRequest.Bump(to),
                     VERSION_LIMIT,
                     (late, refused) -> answer(question, refusal(late, refused)));
         };
-        ask(setup.nodes().members(), new PeerRequest.Validate(to), VERSION_LIMIT, bump);
+        ask(question, setup.nodes().members(), new PeerRequest.Validate(to), VERSION_LIMIT, bump);
     }
 
     /** Source of the text: CockroachDB {@code upgradecluster.NodesFromNodeLiveness}. */
@@ -273,7 +270,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 (CoordinatorPort.AwaitStopped) again.question().request();
         List<NodeId> live =
                 setup.nodes().members().stream().filter(setup.isLive()).toList();
-        ask(live, new PeerRequest.IsUp(awaited.tenant()), ASK_LIMIT, (missing, refusals) -> {
+        PeerRequest.IsUp isUp = new PeerRequest.IsUp(awaited.tenant());
+        ask(again.question(), live, isUp, ASK_LIMIT, (missing, refusals) -> {
             boolean isDown = missing.isEmpty() && refusals.size() == live.size();
             long now = setup.services().monotonicNanos();
             if (isDown) {
@@ -301,28 +299,52 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     // ------------------------------------------------------------------ rounds
 
-    private Round ask(
-            List<NodeId> nodes, PeerRequest.Question question, Duration limit, RoundEnd end) {
+    private void ask(
+            CoordinatorClient.Question statement,
+            List<NodeId> nodes,
+            PeerRequest.Question question,
+            Duration limit,
+            RoundEnd end) {
         long id = ++lastId;
-        Round round =
-                new Round(new TreeSet<>(nodes), new PeerRequest(id, question, peerAnswers), end);
+        LeaseWait leases = new LeaseWait(statement.request(), setup.services());
+        TreeSet<NodeId> missing = new TreeSet<>(nodes);
+        missing.addAll(leases.holders());
+        PeerRequest request = new PeerRequest(id, question, peerAnswers);
+        Round round = new Round(statement, request, missing, new TreeMap<>(), leases, end);
         rounds.put(id, round);
-        send(round.request, nodes, limit);
-        return round;
+        send(round, nodes, limit);
     }
 
-    private void send(PeerRequest request, List<NodeId> nodes, Duration limit) {
+    private void send(Round round, List<NodeId> nodes, Duration limit) {
+        PeerRequest request = round.request();
         nodes.forEach(node -> setup.nodes().send(node, SERVICE, request));
         timers.startSingleTimer(new Late(request.id()), new Late(request.id()), limit);
+        tellWhoIsAwaited(round);
+    }
+
+    private void tellWhoIsAwaited(Round round) {
+        Optional<NodeId> holder = round.leases().firstHolder();
+        if (holder.isPresent()) {
+            reached(SqlStage.WAIT_FOR_DESCRIPTOR_LEASE, round, holder.get());
+        } else if (!round.missing().isEmpty()) {
+            reached(SqlStage.WAIT_FOR_NODE, round, round.missing().first());
+        }
+    }
+
+    private void reached(SqlStage stage, Round round, NodeId node) {
+        setup.services().reached(stage, round.statement(), node);
     }
 
     private Behavior<Command> onFromPeer(FromPeer message) {
         PeerRequest.Answer answer = message.answer();
         Round round = rounds.get(answer.id());
-        if (round != null && round.missing.remove(answer.node())) {
-            answer.refusal().ifPresent(text -> round.refusals.put(answer.node(), text));
-            if (round.missing.isEmpty()) {
+        if (round != null && round.missing().remove(answer.node())) {
+            answer.refusal().ifPresent(text -> round.refusals().put(answer.node(), text));
+            round.leases().onReleased(answer.node());
+            if (round.missing().isEmpty()) {
                 end(answer.id());
+            } else {
+                tellWhoIsAwaited(round);
             }
         }
         return this;
@@ -333,16 +355,14 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         if (round == null) {
             return this;
         }
-        long nowNanos = setup.services().wallNanos();
-        round.awaited.keySet().retainAll(round.missing);
-        round.awaited.values().removeIf(untilNanos -> untilNanos < nowNanos);
-        if (round.awaited.isEmpty()) {
+        round.leases().onLate();
+        List<NodeId> holders = round.leases().holders();
+        if (holders.isEmpty()) {
             end(late.round());
         } else {
-            List<NodeId> again = setup.nodes().members().stream()
-                    .filter(round.awaited::containsKey)
-                    .toList();
-            send(round.request, again, REFRESH_LIMIT);
+            List<NodeId> again =
+                    setup.nodes().members().stream().filter(holders::contains).toList();
+            send(round, again, REFRESH_LIMIT);
         }
         return this;
     }
@@ -350,7 +370,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     private void end(long id) {
         timers.cancel(new Late(id));
         Round round = rounds.remove(id);
-        round.end.on(round.missing, round.refusals);
+        reached(SqlStage.COORDINATED, round, setup.self());
+        round.end().on(round.missing(), round.refusals());
     }
 
     // ------------------------------------------------------------------ questions of peers

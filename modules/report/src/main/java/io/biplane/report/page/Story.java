@@ -86,6 +86,7 @@ final class Story {
         story.gaps(Lane.Kind.LEASE, "nobody may serve");
         story.gaps(Lane.Kind.LEADER, "nobody leads the Raft group of");
         story.selfEnded();
+        story.descriptorLeases();
         story.clients();
         story.lines.sort(Comparator.comparingLong(Line::atNanos).thenComparing(Line::voice));
         return List.copyOf(story.lines);
@@ -276,6 +277,28 @@ final class Story {
                 }
             }
         }
+    }
+
+    /** Also a step's statement waits so, of which no client tells. */
+    private void descriptorLeases() {
+        variant.course().lanes().stream()
+                .filter(lane -> lane.kind() == Lane.Kind.DESCRIPTOR_LEASE)
+                .forEach(lane -> lane.segments()
+                        .forEach(wait -> say(
+                                wait.fromNanos(),
+                                Voice.CLUSTER,
+                                "schema changes wait for the descriptor lease of " + lane.subject()
+                                        + ", " + until(wait))));
+    }
+
+    private String until(Lane.Segment wait) {
+        String at = TimeAxis.seconds(wait.untilNanos());
+        if (!wait.detail().isEmpty()) {
+            return "until " + at + ": it " + wait.detail();
+        }
+        return wait.untilNanos() < variant.trace().endedAtNanos()
+                ? "until " + at + ": their own node is down"
+                : "to the end of the run";
     }
 
     /** A stretch in which nobody had something, and who had it then. */

@@ -58,6 +58,7 @@ final class VariantSection {
         lanes(Lane.Kind.LIVENESS, "Nodes as node liveness shows them");
         lanes(Lane.Kind.LEASE, "Leases: who may serve a range");
         lanes(Lane.Kind.LEADER, "Raft leaders");
+        lanes(Lane.Kind.DESCRIPTOR_LEASE, "Descriptor leases that schema changes wait for");
         UseTable.write(variant, html);
         lanes(Lane.Kind.DISK, "Disks");
         lanes(Lane.Kind.PROCESSOR, "Processors");

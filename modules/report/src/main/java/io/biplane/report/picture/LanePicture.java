@@ -149,7 +149,7 @@ public final class LanePicture {
         }
         return switch (value) {
             case "LIVE" -> "#2f9e44";
-            case "DRAINING", "DRAINED", "SUSPECT", "SLOW", "BUSY" -> "#e08e0b";
+            case "DRAINING", "DRAINED", "SUSPECT", "SLOW", "BUSY", "AWAITED" -> "#e08e0b";
             case "UNAVAILABLE", "DEAD", "STALLED" -> "#c2255c";
             default -> "#868e96";
         };

@@ -103,7 +103,15 @@ public final class PathPicture {
     /** Waiting for somebody is warm, work is blue, what makes it durable is green. */
     private static String colour(OperationPath.Part part) {
         return switch (part) {
-            case QUEUE, CONNECT, REFUSED, LEASE, LATCH, PROPOSE, PROCESSOR -> "#ffd08a";
+            case QUEUE,
+                    CONNECT,
+                    REFUSED,
+                    LEASE,
+                    LATCH,
+                    PROPOSE,
+                    PROCESSOR,
+                    NOTIFY,
+                    DESCRIPTOR_LEASE -> "#ffd08a";
             case SEND, SESSION, HELP, FLOW, ROUTE, ASK, EVALUATE, ANSWER, RESULT -> "#a9d1ff";
             case READ, SYNC, QUORUM -> "#b2e2bd";
             case THINK, MORE -> "#e2e2e2";

@@ -82,6 +82,24 @@ final class StoryTest {
     }
 
     @Test
+    void a_wait_for_a_descriptor_lease_is_told_with_its_end() {
+        lanes.add(new Lane(
+                Lane.Kind.DESCRIPTOR_LEASE,
+                "n3 for main",
+                List.of(
+                        new Lane.Segment("AWAITED", "is released", SECOND, 3 * SECOND),
+                        new Lane.Segment("AWAITED", "", 5 * SECOND, 6 * SECOND),
+                        new Lane.Segment("AWAITED", "", 9 * SECOND, 20 * SECOND))));
+        String wait = "cluster: schema changes wait for the descriptor lease of n3 for main, ";
+
+        assertThat(story(List.of(), List.of()))
+                .containsExactly(
+                        wait + "until 3.000 s: it is released",
+                        wait + "until 6.000 s: their own node is down",
+                        wait + "to the end of the run");
+    }
+
+    @Test
     void an_outage_is_told_by_timeline_cluster_and_clients() {
         for (int i = 0; i < 50; i++) {
             operation(i * 100L, 2, RawSample.Ending.OK);

@@ -11,7 +11,8 @@ public final class ChangeKinds {
     /** In ascending order. */
     public static final List<String> ALL = List.of("""
             breaker.tripped client.reconnected clock.ended_process clock.refused
-            clock.unreliable clock.waiting cluster.refused connection.refused disk.ended_process
+            clock.unreliable clock.waiting cluster.refused connection.refused
+            descriptor_lease.awaited descriptor_lease.ended disk.ended_process
             drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun
             kv.cache_miss kv.proxy kv.redirect lb.backend lease.acquired lease.expired
             lease.transferred liveness.epoch_bumped liveness.heartbeat_failed node.booted

@@ -26,6 +26,18 @@ public enum SqlStage implements Stage {
     FLOW_ROWS,
     /** The session has its last rows, or knows that none will come; about the other node. */
     FLOW_ENDED,
+    /**
+     * It has asked its node's coordinator. Told under the
+     * {@link io.biplane.sqlserver.control.CoordinatorClient.Question}, as all that follows of it;
+     * about the id of the statement.
+     */
+    COORDINATE,
+    /** The coordinator waits for answers; about the first node that has not given one. */
+    WAIT_FOR_NODE,
+    /** It waits for SQL servers to give up a replaced descriptor; about the first one's node. */
+    WAIT_FOR_DESCRIPTOR_LEASE,
+    /** It waits for no node any more; about its own. */
+    COORDINATED,
     /** It was planned afresh; about the virtual cluster. */
     PLANNED,
     /** Its result is on its way to the client; about the virtual cluster. */

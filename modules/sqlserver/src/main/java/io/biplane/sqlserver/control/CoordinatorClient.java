@@ -9,6 +9,7 @@ import io.biplane.sql.exec.Promise;
 
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * An actor's {@link CoordinatorPort}: asks the node's coordinator by message, completes promises as
@@ -20,6 +21,7 @@ public final class CoordinatorClient implements CoordinatorPort {
     private final ActorRef<Answer> answers;
     private final TreeMap<Long, Promise<Optional<String>>> pending = new TreeMap<>();
     private long lastId;
+    private Consumer<Question> onAsk = question -> {};
 
     /**
      * A question on its way.
@@ -51,8 +53,15 @@ public final class CoordinatorClient implements CoordinatorPort {
         long id = ++lastId;
         Promise<Optional<String>> promise = Promise.pending();
         pending.put(id, promise);
-        coordinator.tell(new Question(id, tenant, request, answers));
+        Question question = new Question(id, tenant, request, answers);
+        onAsk.accept(question);
+        coordinator.tell(question);
         return promise;
+    }
+
+    /** Tells {@code listener} of each question before it is sent. */
+    public void onAsk(Consumer<Question> listener) {
+        onAsk = listener;
     }
 
     /** Whether a question has no answer yet. */

@@ -35,9 +35,11 @@ public interface CoordinatorPort {
      * servers has read it or lost its lease. Source: CockroachDB
      * {@code lease.Manager.WaitForOneVersion}.
      *
+     * @param virtualCluster its name, for the trace
      * @param leases wall time in nanoseconds at which each node's lease expires
      */
-    record WaitForOneVersion(SortedMap<NodeId, Long> leases) implements Request {}
+    record WaitForOneVersion(String virtualCluster, SortedMap<NodeId, Long> leases)
+            implements Request {}
 
     /**
      * Make sure that every node knows the version and works by it. Answered when all do, or with a

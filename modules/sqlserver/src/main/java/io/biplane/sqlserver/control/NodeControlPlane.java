@@ -54,7 +54,8 @@ public final class NodeControlPlane
                 .<CoordinatorPort.Request>map(instances -> {
                     TreeMap<NodeId, Long> leases = new TreeMap<>();
                     instances.forEach((node, row) -> leases.put(node, row.expiresAtNanos()));
-                    return new CoordinatorPort.WaitForOneVersion(leases);
+                    return new CoordinatorPort.WaitForOneVersion(
+                            context.server().name(), leases);
                 })
                 .recover(error -> Promise.failed(SqlError.of(
                         SqlState.STATEMENT_COMPLETION_UNKNOWN,

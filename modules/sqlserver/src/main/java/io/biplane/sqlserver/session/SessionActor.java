@@ -104,6 +104,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 setup.coordinator(),
                 context.messageAdapter(
                         CoordinatorClient.Answer.class, SessionProtocol.CoordinatorAnswered::new));
+        coordinator.onAsk(question -> latest.ifPresent(
+                statement -> services().reached(SqlStage.COORDINATE, question, statement)));
         ControlContext control = new ControlContext(client.user(), kv, coordinator, setup.server());
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
         this.session = setup.sql()

@@ -25,7 +25,8 @@ final class PathWaits {
             String machine = machine(step);
             String group = switch (step.part()) {
                 case READ, SYNC -> "disk " + machine;
-                case LEASE, REFUSED, LATCH, QUORUM -> step.part() + " " + step.about();
+                case LEASE, REFUSED, LATCH, QUORUM, DESCRIPTOR_LEASE ->
+                    step.part() + " " + step.about();
                 case CONNECT, QUEUE, MORE -> step.part().toString();
                 default -> "machine " + machine;
             };
@@ -72,7 +73,7 @@ final class PathWaits {
     /** Whose work or answer a step waits for. */
     static String machine(Step step) {
         return switch (step.part()) {
-            case ASK, SEND, CONNECT, HELP -> step.about();
+            case ASK, SEND, CONNECT, HELP, NOTIFY, DESCRIPTOR_LEASE -> step.about();
             default -> step.host();
         };
     }

@@ -80,7 +80,7 @@ public final class Reasons {
         List<Step> waits = PathWaits.longestFirst(path.steps());
         Step most = waits.get(0);
         boolean isLookup = most.part() == Part.ROUTE;
-        List<String> ranges = isLookup ? List.of(meta(most)) : ranges(path);
+        List<String> ranges = isLookup ? List.of(meta(most)) : ranges(path, most);
         Optional<LeaseGap> gap = leases.longestGap(ranges, due, done);
         if (gap.isPresent() && gap.get().nanosWithin(due, done) >= most.nanos() / 2) {
             List<Cause> chain =
@@ -223,7 +223,11 @@ public final class Reasons {
                 : List.of();
     }
 
-    private static List<String> ranges(OperationPath path) {
+    /** None for a change that is stored, and waits for nodes. */
+    private static List<String> ranges(OperationPath path, Step most) {
+        if (most.part() == Part.NOTIFY || most.part() == Part.DESCRIPTOR_LEASE) {
+            return List.of();
+        }
         return path.steps().stream()
                 .filter(step -> switch (step.part()) {
                     case LEASE, REFUSED, LATCH, EVALUATE, QUORUM -> true;
@@ -242,7 +246,8 @@ public final class Reasons {
             case ROUTE -> lookup(step);
             case ASK ->
                 machines.of(step, step.about().equals(step.host()) ? Kind.PROCESSOR : Kind.NETWORK);
-            case SEND, HELP, RESULT, ANSWER -> machines.of(step, Kind.NETWORK);
+            case SEND, HELP, NOTIFY, RESULT, ANSWER -> machines.of(step, Kind.NETWORK);
+            case DESCRIPTOR_LEASE -> descriptorLease(step);
             case CONNECT -> connect(step);
             case QUORUM -> machines.quorum(step);
             case LATCH -> latch(step);
@@ -250,6 +255,19 @@ public final class Reasons {
             case LEASE -> onItsWay(step);
             case QUEUE, THINK, MORE -> one(step, Kind.BACKLOG, "its client was busy");
         };
+    }
+
+    /** Who holds it, and what kept that node from giving it up. */
+    private List<Cause> descriptorLease(Step step) {
+        List<Cause> chain = new ArrayList<>(machines.of(step, Kind.NETWORK));
+        chain.set(
+                0,
+                new Cause(
+                        Kind.DESCRIPTOR_LEASE,
+                        step.fromNanos(),
+                        "a schema change waited for " + step.about()
+                                + ", which had a descriptor lease"));
+        return chain;
     }
 
     /** Clients go where the load balancer sends them, which trusts its health checks alone. */

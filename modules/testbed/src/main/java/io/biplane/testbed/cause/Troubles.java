@@ -193,7 +193,8 @@ public record Troubles(
                 segment.value().equals("DRAINING")
                         ? condition(Kind.SESSION, lane, segment, "was drained")
                         : Optional.empty();
-            case LEASE, LEADER, LIVENESS, CONNECTIONS, BACKEND -> Optional.empty();
+            case LEASE, LEADER, LIVENESS, CONNECTIONS, BACKEND, DESCRIPTOR_LEASE ->
+                Optional.empty();
         };
     }
 
@@ -402,7 +403,7 @@ public record Troubles(
                         Subject.ACTOR);
             case CLOCK -> List.of(Subject.CLOCK);
             case DISK -> List.of(Subject.DISK);
-            case LEASE, LEADERSHIP, LATCH, FLOW, BACKLOG, REFUSAL, STEP ->
+            case LEASE, LEADERSHIP, LATCH, FLOW, DESCRIPTOR_LEASE, BACKLOG, REFUSAL, STEP ->
                 List.of(
                         Subject.PROCESSOR,
                         Subject.ACTOR,

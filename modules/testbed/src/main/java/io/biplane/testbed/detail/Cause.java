@@ -42,6 +42,8 @@ public record Cause(Kind kind, long atNanos, String text) {
         LATCH,
         /** Another node works on a part of a query. */
         FLOW,
+        /** A SQL server may still use what a schema change has replaced. */
+        DESCRIPTOR_LEASE,
         /** Clients have no session. */
         SESSION,
         /** Many operations wait, each for the one before it. */

@@ -58,6 +58,7 @@ public final class RunRecorder implements TraceListener {
     private final LaneRecorder leaders = new LaneRecorder(Lane.Kind.LEADER);
     private final LaneRecorder nodes = new LaneRecorder(Lane.Kind.NODE);
     private final MachineLanes machines;
+    private final DescriptorLeaseLanes descriptors;
     /** By cluster. */
     private final Map<String, SeriesRecorder> series = new LinkedHashMap<>();
 
@@ -107,6 +108,7 @@ public final class RunRecorder implements TraceListener {
             BiFunction<String, NodeId, String> nameOf,
             ChangeListener listener) {
         this.machines = new MachineLanes(usualSync, nameOf);
+        this.descriptors = new DescriptorLeaseLanes(nameOf);
         this.nameOf = nameOf;
         clusters.forEach(cluster -> series.put(cluster, new SeriesRecorder(cluster)));
         this.listener = listener;
@@ -222,6 +224,7 @@ public final class RunRecorder implements TraceListener {
         lanes.addAll(leases.lanes(rangeNames::apply, endNanos));
         lanes.addAll(leaders.lanes(rangeNames::apply, endNanos));
         lanes.addAll(machines.lanes(endNanos));
+        lanes.addAll(descriptors.lanes(endNanos));
         return lanes;
     }
 
@@ -258,6 +261,7 @@ public final class RunRecorder implements TraceListener {
         listener.accept(at, host, change);
         drawLanes(at, host, change);
         machines.change(at, host, change);
+        descriptors.change(at, host, change);
         if (!setUp && simulationNanos < span.endNanos()) {
             changes.add(new Seen(at, change.kind()));
             countsSinceZero.merge(change.kind(), 1L, Long::sum);
@@ -296,6 +300,7 @@ public final class RunRecorder implements TraceListener {
                 && PROCESS_ENDS.contains(fault.fault())) {
             leases.downs(host, at);
             leaders.endAll(host, at);
+            descriptors.down(host, at);
             String why = selfEnded.remove(host);
             nodes.begin(host, "DOWN", why == null ? "" : why, at);
         }

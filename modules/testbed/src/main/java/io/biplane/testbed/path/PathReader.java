@@ -155,12 +155,14 @@ final class PathReader {
         } else if (mark.stage() instanceof SqlStage stage) {
             isInFlow = stage == SqlStage.FLOW_WORK;
             return switch (stage) {
-                case EXECUTE, FLOW_ENDED -> Optional.of(Part.SESSION);
+                case EXECUTE, FLOW_ENDED, COORDINATED -> Optional.of(Part.SESSION);
+                case WAIT_FOR_NODE -> Optional.of(Part.NOTIFY);
+                case WAIT_FOR_DESCRIPTOR_LEASE -> Optional.of(Part.DESCRIPTOR_LEASE);
                 case FLOW -> Optional.of(Part.HELP);
                 case FLOW_WORK -> Optional.of(Part.FLOW);
                 case FLOW_ROWS -> Optional.of(Part.ANSWER);
                 case RESULT -> Optional.of(Part.RESULT);
-                case BATCH, PLANNED -> Optional.empty();
+                case BATCH, COORDINATE, PLANNED -> Optional.empty();
             };
         } else if (mark.stage() instanceof KvStage stage) {
             return switch (stage) {
@@ -202,6 +204,7 @@ final class PathReader {
             case READ, SYNC, PROCESSOR, FLOW -> mark.host();
             case ASK -> SimClusters.beside(mark.host(), ((Asked) mark.about()).target());
             case HELP -> SimClusters.beside(mark.host(), ((Given) mark.about()).node());
+            case NOTIFY, DESCRIPTOR_LEASE -> SimClusters.beside(mark.host(), mark.about());
             case CONNECT, SEND -> mark.about().toString();
             case QUEUE, SESSION, ROUTE, ANSWER, RESULT, THINK, MORE -> "";
         };

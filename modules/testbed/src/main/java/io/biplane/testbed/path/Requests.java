@@ -92,7 +92,7 @@ final class Requests {
         } else if (mark.stage() instanceof SqlStage stage) {
             return switch (stage) {
                 case EXECUTE, PLANNED, RESULT -> sender(mark, request);
-                case BATCH -> {
+                case BATCH, COORDINATE -> {
                     sender(mark, mark.about()).ifPresent(from -> begin(request, from, mark));
                     yield Optional.empty();
                 }
@@ -100,6 +100,7 @@ final class Requests {
                     sender(mark, ((Given) mark.about()).statement())
                             .map(from -> begin(request, from, mark));
                 case FLOW_WORK, FLOW_ROWS, FLOW_ENDED -> known(mark, request);
+                case WAIT_FOR_NODE, WAIT_FOR_DESCRIPTOR_LEASE, COORDINATED -> known(mark, request);
             };
         } else if (mark.stage() instanceof KvStage stage) {
             return switch (stage) {
@@ -132,7 +133,7 @@ final class Requests {
         return isInLog && last.host().equals(mark.host());
     }
 
-    /** Who sent a batch or opened a flow: a statement, or a flow. */
+    /** Who sent a batch or a question, or opened a flow: a statement, or a flow. */
     private Optional<Way> sender(StageReached mark, Object id) {
         return id instanceof StatementId statement
                 ? Optional.ofNullable(clients.get(statement.client()))

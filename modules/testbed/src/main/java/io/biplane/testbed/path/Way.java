@@ -89,7 +89,8 @@ final class Way implements Item {
     private long endNanos() {
         boolean isOver = last.stage() == KvStage.ANSWERED
                 || last.stage() == KvStage.FINISHED
-                || last.stage() == SqlStage.FLOW_ENDED;
+                || last.stage() == SqlStage.FLOW_ENDED
+                || last.stage() == SqlStage.COORDINATED;
         return isOver ? last.atNanos() : OPEN;
     }
 
@@ -108,7 +109,7 @@ final class Way implements Item {
                 if (mark.atNanos() > until) {
                     break;
                 }
-                Way slowest = isResult(mark)
+                Way slowest = isResult(mark) && branches.stream().noneMatch(Way::isOfCoordinator)
                         ? latest(branches, mark.atNanos())
                         : awaited(branches, mark.atNanos());
                 follow(slowest, branches, mark.atNanos(), marks);
@@ -118,6 +119,13 @@ final class Way implements Item {
         }
         follow(awaited(branches, until), branches, until, marks);
         return marks;
+    }
+
+    /** A statement waits for such a one until its result, also when it is cancelled. */
+    private boolean isOfCoordinator() {
+        return last.stage() == SqlStage.WAIT_FOR_NODE
+                || last.stage() == SqlStage.WAIT_FOR_DESCRIPTOR_LEASE
+                || last.stage() == SqlStage.COORDINATED;
     }
 
     /** Whether the branches before it were waited for, or given up. */

@@ -48,7 +48,14 @@ public record Lane(Kind kind, String subject, List<Segment> segments) {
          * A node to which the load balancer sends no new connections: DOWN. The subject names the
          * virtual cluster, too, as each has health checks of its own: {@code n3 for main}.
          */
-        BACKEND
+        BACKEND,
+        /**
+         * A SQL server whose descriptor lease schema changes wait for, from half a second after the
+         * first began: AWAITED. The subject is as {@code n3 for main}; the detail says how the wait
+         * ends: {@code has run out}, {@code is released}, or empty if it is cut short with the run
+         * or the process that waits.
+         */
+        DESCRIPTOR_LEASE
     }
 
     /**

@@ -62,6 +62,18 @@ class WayTest {
         assertThat(hosts(9)).isEqualTo("session wanted wanted-done result");
     }
 
+    @Test
+    void when_aSchemaChangeIsCancelled_then_theLeaseThatItWaitedForIsFollowed() {
+        statement.add(mark(0, SqlStage.EXECUTE, "session"));
+        asked(1, "stored").add(mark(3, KvStage.FINISHED, "stored-done"));
+        Way question = new Way(statement, 3);
+        statement.add(question);
+        question.add(mark(4, SqlStage.WAIT_FOR_DESCRIPTOR_LEASE, "lease"));
+        statement.add(mark(8, SqlStage.RESULT, "result"));
+
+        assertThat(hosts(9)).isEqualTo("session stored stored-done lease result");
+    }
+
     /** An operation that was given up waited for what had not answered, not for what had. */
     @Test
     void when_thereIsNoResult_then_whatHasNotAnsweredIsFollowed() {
