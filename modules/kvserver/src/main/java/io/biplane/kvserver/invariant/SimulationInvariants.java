@@ -53,7 +53,7 @@ public final class SimulationInvariants implements ReplicaObserver {
     /** Of the times at which two replicas would have served while clocks were too far apart. */
     private Optional<BeyondLimit> beyondLimit = Optional.empty();
 
-    private Optional<String> differentRows = Optional.empty();
+    private Optional<DifferentRows> differentRows = Optional.empty();
 
     /**
      * A range that two replicas served, or would have, while clocks were too far apart.
@@ -64,6 +64,13 @@ public final class SimulationInvariants implements ReplicaObserver {
      */
     public record BeyondLimit(
             RangeId range, UnaryOperator<String> told, long atNanos, long count) {}
+
+    /**
+     * Replicas that have applied the same entries and hold other rows.
+     *
+     * @param atNanos when they were compared, in the simulation's time; they have parted before
+     */
+    public record DifferentRows(String told, long atNanos) {}
 
     /**
      * A watch that has seen nothing yet.
@@ -401,12 +408,13 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     /**
-     * Replicas that have applied the same entries and hold other rows: the first found, in words.
-     * Reads all that is stored, so it is asked seldom: when faults are healed, and at the end. What
-     * was found once stays found.
+     * Replicas that have applied the same entries and hold other rows: the first found. Reads all
+     * that is stored, so it is asked seldom: when faults are healed, and at the end. What was found
+     * once stays found.
      */
-    public Optional<String> differentRows() {
-        differentRows = differentRows.or(this::compareRows);
+    public Optional<DifferentRows> differentRows() {
+        differentRows = differentRows.or(
+                () -> compareRows().map(told -> new DifferentRows(told, clocks.nowNanos())));
         return differentRows;
     }
 

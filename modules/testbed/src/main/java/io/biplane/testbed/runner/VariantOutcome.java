@@ -436,10 +436,10 @@ final class VariantOutcome {
     }
 
     /** What is compared once, at the end, beside what was watched all the time. */
-    private static Finding safety(SimulationInvariants invariants) {
+    private Finding safety(SimulationInvariants invariants) {
         return invariants
                 .differentRows()
-                .map(found -> new Finding(Outcome.BROKEN, found, OptionalLong.empty()))
+                .map(found -> new Finding(Outcome.BROKEN, found.told(), sinceZero(found.atNanos())))
                 .orElseGet(() -> watched(invariants.checkCount()));
     }
 

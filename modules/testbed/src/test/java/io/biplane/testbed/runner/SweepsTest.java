@@ -59,6 +59,7 @@ class SweepsTest {
                 run(calm, node -> new Probe(0, Optional.of(new ReplicaObserver.Rows(5, node))));
         assertThat(result.findings().checks())
                 .anyMatch(check -> check.outcome() == Outcome.BROKEN
-                        && check.detail().contains("hold other rows"));
+                        && check.detail().contains("hold other rows")
+                        && check.atNanos().orElse(0) == 2_000_000_000L);
     }
 }
