@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** Binds what faults may do, and finds steps that could never have leave to begin. */
 final class BudgetBinder {
@@ -104,6 +105,46 @@ final class BudgetBinder {
                 clusters.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
             }
         }
+    }
+
+    /**
+     * Notes quiet windows that may end before a node is back. Whether one is down only a run shows.
+     *
+     * @param startNanos the longest that a node takes to start
+     */
+    static void noteShortWindows(
+            List<TimelineStep> timeline, FaultBudget budget, long startNanos, ReadContext context) {
+        long wellNanos = 0;
+        for (Quiet window : budget.quiet()) {
+            long since = wellNanos;
+            timeline.stream()
+                    .filter(step -> startsAgainAt(step, since, window).stream()
+                            .anyMatch(at -> at + startNanos > window.untilNanos()))
+                    .findFirst()
+                    .ifPresent(step -> context.note(
+                            step.position(),
+                            "a node takes up to " + DurationText.print(startNanos)
+                                    + " to start (timings.start), and has to be well at "
+                                    + DurationText.print(window.untilNanos())
+                                    + ", when the quiet ends: make that window longer"));
+            wellNanos = window.untilNanos();
+        }
+    }
+
+    /** When the nodes of a step begin to start, if it takes them away between two windows. */
+    private static OptionalLong startsAgainAt(TimelineStep step, long sinceNanos, Quiet next) {
+        boolean isDown = switch (step.verb().effect()) {
+            case ENDS, DRAINS, DRAINS_AND_ENDS -> true;
+            case NONE, PAUSES, RESUMES, BOOTS, REPLACES -> false;
+        };
+        if (isDown
+                && step.trigger() instanceof StepTrigger.At at
+                && at.atNanos() >= sinceNanos
+                && at.atNanos() < next.fromNanos()) {
+            long left = next.fromNanos() - at.atNanos();
+            return OptionalLong.of(at.atNanos() + Math.min(left, step.forNanos().orElse(left)));
+        }
+        return OptionalLong.empty();
     }
 
     private void checkQuiet(TimelineStep step, Quiet window) {

@@ -112,6 +112,9 @@ public final class ScenarioBinder {
         omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
         Omission omission = Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted);
         Expectations judged = omission.expectations(expectations).under(budget);
+        Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
+        BudgetBinder.noteShortWindows(
+                timeline, budget, environment.processes().start().maxNanos(), context);
         return new Scenario(
                 new Heading(
                         identity.name(),
@@ -127,7 +130,7 @@ public final class ScenarioBinder {
                                 .map(OptionalLong::of)
                                 .orElse(OptionalLong.empty())),
                 clusters,
-                environment(fields, clusters, horizonNanos, Forks.of(tree)),
+                environment,
                 loads,
                 omission.timeline(),
                 judged,

@@ -1,0 +1,42 @@
+package io.biplane.scenario.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.source.Note;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A quiet window that may end before a node has started is noted. A start takes up to 4 s. */
+final class ShortQuietTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            at: 1s, kill: n1                       | [5s, 8s]               | false | 8s
+            at: 1s, kill: n1                       | [5s, 9s]               | false |
+            at: 1s, kill: n1                       | [5s, 6s]               | true  |
+            at: 1s, drain: n1                      | [5s, 6s]               | false | 6s
+            at: 1s, pause: n1                      | [5s, 6s]               | false |
+            at: 1s, kill: n1, for: 1s              | [5s, 6s]               | false |
+            at: 1s, kill: n1, for: 2s              | [5s, 6s]               | false | 6s
+            at: 7s, kill: n1                       | [5s, 6s]               | false |
+            at: 1s, kill: n1                       | [2s, 12s], [13s, 14s]  | false |
+            every: 1s, between: [1s, 15s], kill: any_node, for: 1s | [2s, 12s], [15s, 16s] | false | 16s
+            """)
+    void a_window_too_short_for_a_start_is_noted(
+            String step, String windows, boolean isLockstep, String end) throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ %s }]
+                budget: { quiet: [%s] }
+                lockstep: %s
+                horizon: 20s
+                """.formatted(step, windows, isLockstep);
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(end == null ? 0 : 1)
+                .allMatch(note ->
+                        note.contains("up to 4s to start") && note.contains("well at " + end));
+    }
+}
