@@ -20,6 +20,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Binds what faults may do, and finds steps that could never have leave to begin. */
 final class BudgetBinder {
@@ -99,9 +101,17 @@ final class BudgetBinder {
 
     /** Reports steps that could never begin, and notes those that certainly have to wait. */
     void check(List<TimelineStep> timeline, FaultBudget budget, List<ClusterSpec> clusters) {
+        Set<String> groups = new TreeSet<>();
+        kept(timeline, budget).forEach(step -> groups.add(step.group()));
         for (TimelineStep step : timeline) {
             if (step.verb().facts().fault()) {
-                quietAt(step, budget).forEach(window -> checkQuiet(step, window));
+                if (step.id().equals(step.group())) {
+                    quietAt(step, budget).forEach(window -> checkQuiet(step, window));
+                } else if (groups.add(step.group())) {
+                    context.note(
+                            step.position(),
+                            "it is quiet whenever the step is due: it is left out");
+                }
                 clusters.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
             }
         }

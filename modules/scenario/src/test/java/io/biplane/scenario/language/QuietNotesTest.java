@@ -7,8 +7,8 @@ import io.biplane.scenario.source.Note;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A quiet window that may end before a node has started is noted. A start takes up to 4 s. */
-final class ShortQuietTest {
+/** What is noted of quiet windows. A node takes up to 4 s to start. */
+final class QuietNotesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             at: 1s, kill: n1                       | [5s, 8s]               | false | 8s
@@ -38,5 +38,23 @@ final class ShortQuietTest {
                 .hasSize(end == null ? 0 : 1)
                 .allMatch(note ->
                         note.contains("up to 4s to start") && note.contains("well at " + end));
+    }
+
+    /** Its firings in a window neither wait nor are refused, also when that ends with the run. */
+    @ParameterizedTest
+    @CsvSource({"1s, 12s, 0", "1s, 20s, 0", "10s, 20s, 1"})
+    void a_repeated_fault_is_noted_only_if_none_of_it_is_left(
+            String first, String quietUntil, int notes) throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ every: 2s, between: [%s, 15s], pause: n1, for: 1s }]
+                budget: { quiet: [[10s, %s]] }
+                horizon: 20s
+                """.formatted(first, quietUntil);
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .hasSize(notes)
+                .allMatch(note -> note.text().endsWith("it is left out"));
     }
 }
