@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,19 +55,21 @@ final class PathWaits {
         return new Step(
                 longest.part(),
                 longest.host(),
-                longest.part() == Part.CONNECT ? lostNode(group) : longest.about(),
+                longest.part() == Part.CONNECT ? longestTried(group) : longest.about(),
                 from,
                 from + group.stream().mapToLong(Step::nanos).sum(),
                 longest.isOwn(),
                 longest.holders());
     }
 
-    /** A client that tries again and again knows only at first which node it lost. */
-    private static String lostNode(List<Step> connecting) {
-        return connecting.stream()
-                .map(Step::about)
-                .filter(node -> !node.isEmpty())
-                .findFirst()
+    /** Of the node that a client has lost and those that it tries; of equals the first. */
+    private static String longestTried(List<Step> connecting) {
+        Map<String, Long> nanos = new LinkedHashMap<>();
+        connecting.forEach(step -> nanos.merge(step.about(), step.nanos(), Long::sum));
+        nanos.remove("");
+        return nanos.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
                 .orElse("");
     }
 

@@ -98,7 +98,9 @@ public final class Reasons {
             chain.add(new Cause(
                     Kind.BACKLOG, due, "its client was busy with operations due before it"));
         }
-        if (gap.isPresent() && gap.get().holder().equals(machine(most))) {
+        if (gap.isPresent()
+                && most.part() != Part.CONNECT
+                && gap.get().holder().equals(machine(most))) {
             chain.add(new Cause(
                     Kind.NETWORK,
                     most.fromNanos(),

@@ -4,7 +4,10 @@ import io.biplane.kernel.trace.Stage;
 
 /** Where a client stands; told under its name. */
 public enum ClientStage implements Stage {
-    /** It has no session and makes one; about the node it rather avoids, empty for none. */
+    /**
+     * It has no session and makes one; about the node it tries, or until it has one the node it
+     * rather avoids, empty for none.
+     */
     CONNECT,
     /** It has a session; about its node. */
     CONNECTED,

@@ -217,6 +217,7 @@ final class Connection {
             return Optional.of("08001 the load balancer has no healthy node");
         }
         state.node = picked.host().get();
+        services.reached(ClientStage.CONNECT, config.name(), state.node);
         ActorRef<Object> relay =
                 context.spawn(relay(state.attempt, state.node), "attempt-" + state.attempt);
         state.relay = Optional.of(relay);

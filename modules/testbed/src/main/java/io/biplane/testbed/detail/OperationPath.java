@@ -95,9 +95,9 @@ public record OperationPath(
         HELP("gives a part of the query to"),
         /** Another node works on a part of the query. */
         FLOW("has a part of the query worked on by"),
-        /** Other nodes are told of a change; of those that have not answered, the first. */
+        /** Other nodes are told of a change; about the one that answers last. */
         NOTIFY("waits until the change is known to"),
-        /** A schema change waits for SQL servers that may use what it has replaced; the first. */
+        /** A schema change waits for SQL servers; about the last that lets the old version go. */
         DESCRIPTOR_LEASE("waits for the descriptor lease of"),
         /** Ranges and leaseholders are looked up. */
         ROUTE("looks for the range"),

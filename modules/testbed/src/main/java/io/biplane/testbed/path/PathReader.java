@@ -1,11 +1,9 @@
 package io.biplane.testbed.path;
 
-import io.biplane.kv.change.Asked;
 import io.biplane.kv.change.KvStage;
 import io.biplane.kvserver.change.Behind;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.sqlserver.change.SqlStage;
-import io.biplane.sqlserver.session.Given;
 import io.biplane.testbed.client.ClientStage;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.OperationPath;
@@ -202,10 +200,8 @@ final class PathReader {
             }
             case PROPOSE -> range;
             case READ, SYNC, PROCESSOR, FLOW -> mark.host();
-            case ASK -> SimClusters.beside(mark.host(), ((Asked) mark.about()).target());
-            case HELP -> SimClusters.beside(mark.host(), ((Given) mark.about()).node());
-            case NOTIFY, DESCRIPTOR_LEASE -> SimClusters.beside(mark.host(), mark.about());
-            case CONNECT, SEND -> mark.about().toString();
+            case CONNECT, SEND, ASK, HELP, NOTIFY, DESCRIPTOR_LEASE ->
+                mark.about().toString();
             case QUEUE, SESSION, ROUTE, ANSWER, RESULT, THINK, MORE -> "";
         };
     }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.path;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.Causes;
 import io.biplane.kernel.trace.RequestTracer;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,7 +46,7 @@ public final class PathRecorder implements RequestTracer {
      */
     private static final long SYNC_NANOS_MIN = 10_000_000L;
 
-    private final Requests requests = new Requests();
+    private final Requests requests;
     /** Those that ended ok: by load, then by when they were due. */
     private final Map<String, TreeMap<Long, Followed>> answered = new TreeMap<>();
     /** The others. */
@@ -78,8 +80,15 @@ public final class PathRecorder implements RequestTracer {
      * @param waits is told what requests wait for
      * @param ends is asked when a path is read
      * @param following which operations are kept in any case
+     * @param machineOf where a node runs at the moment, by a machine of its cluster
      */
-    public PathRecorder(Losses losses, WaitListener waits, ProcessEnds ends, Following following) {
+    public PathRecorder(
+            Losses losses,
+            WaitListener waits,
+            ProcessEnds ends,
+            Following following,
+            BiFunction<String, NodeId, String> machineOf) {
+        this.requests = new Requests(machineOf);
         this.ends = ends;
         this.waits = waits;
         this.losses = losses;

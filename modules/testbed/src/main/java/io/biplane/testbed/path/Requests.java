@@ -1,5 +1,6 @@
 package io.biplane.testbed.path;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.change.Asked;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Which request belongs to which client's operation, while it is under way. A request is known by
@@ -38,6 +40,23 @@ final class Requests {
     private final Map<String, Map<Object, Way>> ways = new LinkedHashMap<>();
 
     private final Map<String, Sent> sent = new LinkedHashMap<>();
+
+    /** By client. */
+    private final Map<String, Newest> newest = new LinkedHashMap<>();
+
+    private final BiFunction<String, NodeId, String> machineOf;
+
+    /** @param machineOf where a node runs now, by a machine of its cluster */
+    Requests(BiFunction<String, NodeId, String> machineOf) {
+        this.machineOf = machineOf;
+    }
+
+    /**
+     * The last statement of a client that a session has begun.
+     *
+     * @param isGivenUp whether the client has left that session
+     */
+    private record Newest(long requestId, boolean isGivenUp) {}
 
     /**
      * What a client has asked of its cluster.
@@ -71,9 +90,20 @@ final class Requests {
             way.add(
                     mark.stage() == ReplicaStage.LATCH_FREED
                             ? mark.about(held((Behind) mark.about(), before, mark.atNanos()))
-                            : mark);
+                            : withMachine(mark));
             return new Added(before, latest);
         });
+    }
+
+    /** A node may be on another machine by the time its path is read. */
+    private StageReached withMachine(StageReached mark) {
+        Object about = mark.about();
+        if (about instanceof Asked asked) {
+            about = asked.target();
+        } else if (about instanceof Given given) {
+            about = given.node();
+        }
+        return about instanceof NodeId node ? mark.about(machineOf.apply(mark.host(), node)) : mark;
     }
 
     /**
@@ -88,10 +118,14 @@ final class Requests {
     private Optional<Way> wayOf(StageReached mark, Object request) {
         if (mark.stage() instanceof ClientStage) {
             String client = (String) request;
+            if (mark.stage() == ClientStage.CONNECT) {
+                newest.computeIfPresent(client, (same, last) -> new Newest(last.requestId(), true));
+            }
             return Optional.of(clients.computeIfAbsent(client, Way::new));
         } else if (mark.stage() instanceof SqlStage stage) {
             return switch (stage) {
-                case EXECUTE, PLANNED, RESULT -> sender(mark, request);
+                case EXECUTE -> sender(mark, begun((StatementId) request));
+                case PLANNED, RESULT -> sender(mark, request);
                 case BATCH, COORDINATE -> {
                     sender(mark, mark.about()).ifPresent(from -> begin(request, from, mark));
                     yield Optional.empty();
@@ -137,7 +171,25 @@ final class Requests {
     private Optional<Way> sender(StageReached mark, Object id) {
         return id instanceof StatementId statement
                 ? Optional.ofNullable(clients.get(statement.client()))
+                        .map(way -> isAwaited(statement) ? way : new Way(statement.client()))
                 : known(mark, id);
+    }
+
+    private StatementId begun(StatementId statement) {
+        newest.merge(
+                statement.client(),
+                new Newest(statement.requestId(), false),
+                (before, now) -> now.requestId() > before.requestId() ? now : before);
+        return statement;
+    }
+
+    /**
+     * A session may go on with a statement that its client has given up. That is no part of the
+     * client's later operations, though others may wait for its latches.
+     */
+    private boolean isAwaited(StatementId statement) {
+        Newest last = newest.get(statement.client());
+        return last == null || last.requestId() == statement.requestId() && !last.isGivenUp();
     }
 
     private Optional<Way> known(StageReached mark, Object id) {

@@ -64,10 +64,29 @@ final class Way implements Item {
             items.subList(HEAD, HEAD + CAPACITY / 2).clear();
             items.add(HEAD, new StageReached(from, 0, Forgotten.MIDDLE, "", ""));
         }
+        if (item instanceof StageReached mark && isWaitForNodes(mark)) {
+            allWaitedFor(mark);
+        }
         items.add(item);
         if (item instanceof StageReached mark) {
             last = mark;
             root.latest = mark;
+        }
+    }
+
+    private static boolean isWaitForNodes(StageReached mark) {
+        return mark.stage() == SqlStage.WAIT_FOR_NODE
+                || mark.stage() == SqlStage.WAIT_FOR_DESCRIPTOR_LEASE;
+    }
+
+    /** Nodes are asked side by side: who is still missing was missing all the time. */
+    private void allWaitedFor(StageReached mark) {
+        int i = items.size() - 1;
+        while (i >= 0
+                && items.get(i) instanceof StageReached before
+                && before.stage() == mark.stage()
+                && !before.about().equals(mark.about())) {
+            items.set(i--, before.about(mark.about()));
         }
     }
 
@@ -109,8 +128,8 @@ final class Way implements Item {
                 if (mark.atNanos() > until) {
                     break;
                 }
-                Way slowest = isResult(mark) && branches.stream().noneMatch(Way::isOfCoordinator)
-                        ? latest(branches, mark.atNanos())
+                Way slowest = isResult(mark)
+                        ? decisive(branches, mark.atNanos())
                         : awaited(branches, mark.atNanos());
                 follow(slowest, branches, mark.atNanos(), marks);
                 branches.clear();
@@ -121,11 +140,16 @@ final class Way implements Item {
         return marks;
     }
 
-    /** A statement waits for such a one until its result, also when it is cancelled. */
-    private boolean isOfCoordinator() {
-        return last.stage() == SqlStage.WAIT_FOR_NODE
-                || last.stage() == SqlStage.WAIT_FOR_DESCRIPTOR_LEASE
-                || last.stage() == SqlStage.COORDINATED;
+    /** What ended last before a result, unless that cut a wait for nodes short. */
+    private static Way decisive(List<Way> branches, long resultNanos) {
+        for (Way branch : branches) {
+            boolean isOfCoordinator =
+                    isWaitForNodes(branch.last) || branch.last.stage() == SqlStage.COORDINATED;
+            if (isOfCoordinator && branch.endNanos() > resultNanos) {
+                return branch;
+            }
+        }
+        return latest(branches, resultNanos);
     }
 
     /** Whether the branches before it were waited for, or given up. */

@@ -53,7 +53,8 @@ public record Lane(Kind kind, String subject, List<Segment> segments) {
          * A SQL server whose descriptor lease schema changes wait for, from half a second after the
          * first began: AWAITED. The subject is as {@code n3 for main}; the detail says how the wait
          * ends: {@code has run out}, {@code is released}, or empty if it is cut short with the run
-         * or the process that waits.
+         * or the process that waits. Times are those at which that process notices: one that stands
+         * still waits on.
          */
         DESCRIPTOR_LEASE
     }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
@@ -100,7 +101,8 @@ final class VariantRun implements AutoCloseable {
         this.seconds =
                 new Ticker(recording.isKept() ? SECOND_NANOS : Ticker.NEVER_NANOS, ticks::add);
         this.rows = new Ticker(request.displayEveryNanos(), observer::tick);
-        this.paths = new PathRecorder(losses, this::waited, this::processEnd, request.following());
+        this.paths = new PathRecorder(
+                losses, this::waited, this::processEnd, request.following(), this::machineOf);
         this.world = new World(plan, new PathListener(paths, observer));
         this.loads = world.loads();
         this.stop = new Stop(scenario.variant(), simulation());
@@ -150,6 +152,15 @@ final class VariantRun implements AutoCloseable {
                 cluster.fullName(range.toString()),
                 replicas,
                 replica -> cluster.nameOf(replica.node()));
+    }
+
+    /** The machine that has a wiped node's name is another node, and answers. */
+    private String machineOf(String host, NodeId node) {
+        return world.clusters()
+                .on(host)
+                .flatMap(cluster -> cluster.nodeOf(node))
+                .map(SimNode::name)
+                .orElseGet(() -> "former node " + SimClusters.beside(host, node));
     }
 
     private Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
