@@ -12,11 +12,23 @@ public final class HybridClock {
     /** Highest reading given or received; never falls. Not persistent. */
     private Timestamp last = Timestamp.ZERO;
 
-    /** No reading given is above; {@link Long#MAX_VALUE} while no bound is persisted. */
-    private long boundNanos = Long.MAX_VALUE;
+    private final Limits limits = new Limits();
 
     /** Told when something needs the node's attention; they do no more than tell an actor. */
     private Alarms alarms = Alarms.NONE;
+
+    /** Between which the physical part of a reading stays. */
+    private static final class Limits {
+        /** The highest wall time that a reading has had. */
+        private long readNanos;
+
+        /** No reading given is above; {@link Long#MAX_VALUE} while no bound is persisted. */
+        private long boundNanos = Long.MAX_VALUE;
+
+        long keep(long wallNanos) {
+            return Math.max(readNanos, Math.min(wallNanos, boundNanos - 1));
+        }
+    }
 
     /** What a clock cannot settle by itself. */
     public interface Alarms {
@@ -58,8 +70,9 @@ public final class HybridClock {
     }
 
     /**
-     * The time now without an event: at least what {@link #now} gave last. For comparisons with
-     * deadlines.
+     * The time now without an event, for comparisons with deadlines. No later reading is below it,
+     * so what has run out stays so when the wall clock jumps back. Source: CockroachDB
+     * {@code hlc.Clock}, each of whose readings raises it.
      */
     public Timestamp peek() {
         long wall = boundedWallNanos();
@@ -68,17 +81,17 @@ public final class HybridClock {
 
     /** What {@link #peek} would give, for somebody who only watches: nobody is alarmed. */
     public Timestamp watch() {
-        long wall = Math.min(wallNanos.getAsLong(), boundNanos - 1);
+        long wall = limits.keep(wallNanos.getAsLong());
         return wall > last.wallNanos() ? Timestamp.of(wall) : last;
     }
 
     private long boundedWallNanos() {
         long wall = wallNanos.getAsLong();
-        if (wall < boundNanos) {
-            return wall;
+        if (wall >= limits.boundNanos) {
+            alarms.beyondBound(wall);
         }
-        alarms.beyondBound(wall);
-        return boundNanos - 1;
+        limits.readNanos = limits.keep(wall);
+        return limits.readNanos;
     }
 
     /** What the machine's wall clock shows. */
@@ -115,7 +128,7 @@ public final class HybridClock {
 
     /** From now on readings stay below a wall time; {@link Long#MAX_VALUE} ends that. */
     public void bound(long nanos) {
-        boundNanos = nanos;
+        limits.boundNanos = nanos;
     }
 
     /** Has one listener told; replaces the one before. */

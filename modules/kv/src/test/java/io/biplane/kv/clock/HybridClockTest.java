@@ -56,6 +56,26 @@ class HybridClockTest {
     }
 
     @Test
+    void when_theWallClockJumpsBackBehindAPeek_then_noReadingIsBelowIt() {
+        clock.now();
+        wallNanos += 80 * MILLIS;
+        Timestamp peeked = clock.peek();
+        wallNanos -= 2_000 * MILLIS;
+
+        assertThat(List.of(clock.watch(), clock.peek(), clock.now())).containsOnly(peeked);
+    }
+
+    @Test
+    void when_theClockIsOnlyWatched_then_itIsNotRaised() {
+        Timestamp before = clock.now();
+        wallNanos += 80 * MILLIS;
+        clock.watch();
+        wallNanos -= 2_000 * MILLIS;
+
+        assertThat(clock.peek()).isEqualTo(before);
+    }
+
+    @Test
     void when_theWallClockJumpsBack_then_readingsGoOnAboveAndOwnOnesAreBelieved() {
         Timestamp before = clock.now();
         wallNanos -= 10_000 * MILLIS;
