@@ -138,6 +138,16 @@ public final class SimClusters {
         return on(host).map(cluster -> cluster.nameOf(node)).orElseGet(node::toString);
     }
 
+    /**
+     * As {@link #nameOf}, but never the name of a machine that another node has taken: one that has
+     * lost its own is {@code former node n4}.
+     */
+    public String machineOf(String host, NodeId node) {
+        return on(host).flatMap(cluster -> cluster.nodeOf(node))
+                .map(SimNode::name)
+                .orElseGet(() -> "former node " + beside(host, node));
+    }
+
     /** The cluster a machine is part of; empty for a client's. */
     public Optional<SimCluster> on(String host) {
         for (SimCluster cluster : clusters.values()) {

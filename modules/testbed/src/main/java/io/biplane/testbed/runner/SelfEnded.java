@@ -1,10 +1,13 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.kernel.trace.StateChange;
+import io.biplane.node.change.NodeChange;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -95,5 +98,15 @@ final class SelfEnded {
             node.boot();
         }
         nodes.awaitUp(ended.stream().map(SimNode::location).toList(), next);
+    }
+
+    /** For a note; empty unless the change says that a node ends itself. */
+    static Optional<String> words(String host, StateChange change) {
+        if (change instanceof NodeChange.EndedOverClock ended) {
+            return Optional.of(host + " ends itself: " + ended.reason());
+        }
+        return change instanceof NodeChange.EndedOverDisk ended
+                ? Optional.of(host + " ends itself: " + ended.reason())
+                : Optional.empty();
     }
 }

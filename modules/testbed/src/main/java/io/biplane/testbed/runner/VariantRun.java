@@ -7,7 +7,6 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.change.KvServerChange;
-import io.biplane.node.change.NodeChange;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
@@ -122,11 +121,7 @@ final class VariantRun implements AutoCloseable {
                     }
                     if (at >= 0) {
                         observer.change(at, host, change);
-                    }
-                    if (at >= 0 && change instanceof NodeChange.EndedOverClock ended) {
-                        observer.note(at, host + " ends itself: " + ended.reason());
-                    } else if (at >= 0 && change instanceof NodeChange.EndedOverDisk ended) {
-                        observer.note(at, host + " ends itself: " + ended.reason());
+                        SelfEnded.words(host, change).ifPresent(note -> observer.note(at, note));
                     }
                 });
         this.messages = recording.isKept()
@@ -154,13 +149,8 @@ final class VariantRun implements AutoCloseable {
                 replica -> cluster.nameOf(replica.node()));
     }
 
-    /** The machine that has a wiped node's name is another node, and answers. */
     private String machineOf(String host, NodeId node) {
-        return world.clusters()
-                .on(host)
-                .flatMap(cluster -> cluster.nodeOf(node))
-                .map(SimNode::name)
-                .orElseGet(() -> "former node " + SimClusters.beside(host, node));
+        return world.clusters().machineOf(host, node);
     }
 
     private Optional<Long> processEnd(String host, long fromNanos, long untilNanos) {
