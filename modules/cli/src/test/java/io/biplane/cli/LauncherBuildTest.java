@@ -2,17 +2,19 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,7 @@ class LauncherBuildTest {
     private static final String MAVEN = """
             #!/bin/sh
             [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
+            read -r goes_on # when the test closes its input
             for module in modules/*; do
                 mkdir -p "$module/target/classes"
                 cp -R "$module/src/main/resources/." "$module/target/classes"
@@ -38,6 +41,19 @@ class LauncherBuildTest {
 
     @TempDir
     private Path root;
+
+    private final List<Process> started = new ArrayList<>();
+
+    @AfterEach
+    void endAll() {
+        started.forEach(LauncherBuildTest::kill);
+    }
+
+    private static void kill(Process process) {
+        List<ProcessHandle> children = process.descendants().toList();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
 
     @BeforeEach
     void layOut() throws Exception {
@@ -66,6 +82,10 @@ class LauncherBuildTest {
 
     /** Whether the launcher built. */
     private boolean launch() throws Exception {
+        return finish(start()).contains("building");
+    }
+
+    private Process start() throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder("sh", root.resolve("biplane").toString(), "--version");
         builder.environment().put("JAVA_HOME", root.resolve("jdk").toString());
@@ -76,10 +96,17 @@ class LauncherBuildTest {
                         (path, none) -> root.resolve("maven") + File.pathSeparator + path);
         builder.environment().remove("BIPLANE_NO_BUILD");
         Process process = builder.redirectErrorStream(true).start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        started.add(process);
+        return process;
+    }
+
+    /** Lets its Maven go on, and returns what it has yet to say. */
+    private static String finish(Process process) throws Exception {
+        process.getOutputStream().close();
+        String text = process.inputReader().lines().collect(Collectors.joining("\n", "", "\n"));
         assertThat(process.waitFor()).as(text).isZero();
         assertThat(text).endsWith("--version\n");
-        return text.contains("building");
+        return text;
     }
 
     /**
@@ -105,6 +132,26 @@ class LauncherBuildTest {
         assertThat(launch()).isTrue();
         grow();
         assertThat(launch()).isFalse();
+    }
+
+    @Test
+    void when_twoStartAtOnce_then_oneBuildsAndTheOtherWaits() throws Exception {
+        Process first = start();
+        assertThat(first.inputReader().readLine()).contains("building");
+        Process second = start();
+        assertThat(second.inputReader().readLine()).contains("waiting for another biplane");
+        finish(first);
+        assertThat(finish(second)).doesNotContain("building");
+    }
+
+    @Test
+    void when_theOneThatBuildsIsKilled_then_theOneThatWaitsBuilds() throws Exception {
+        Process first = start();
+        assertThat(first.inputReader().readLine()).contains("building");
+        Process second = start();
+        assertThat(second.inputReader().readLine()).contains("waiting for another biplane");
+        kill(first);
+        assertThat(finish(second)).contains("building");
     }
 
     @Test
