@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.source.Note;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,6 +39,20 @@ final class QuietNotesTest {
                 .hasSize(end == null ? 0 : 1)
                 .allMatch(note ->
                         note.contains("up to 4s to start") && note.contains("well at " + end));
+    }
+
+    @Test
+    void a_step_that_is_omitted_is_not_noted() throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 1s, id: dies, kill: n1 }, { at: 1s, pause: n2 }]
+                budget: { quiet: [[5s, 8s]] }
+                omit: dies
+                """;
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .isEmpty();
     }
 
     /** Its firings in a window neither wait nor are refused, also when that ends with the run. */

@@ -114,7 +114,7 @@ public final class ScenarioBinder {
         Expectations judged = omission.expectations(expectations).under(budget);
         Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
         BudgetBinder.noteShortWindows(
-                timeline, budget, environment.processes().start().maxNanos(), context);
+                omission.timeline(), budget, environment.processes().start().maxNanos(), context);
         return new Scenario(
                 new Heading(
                         identity.name(),
