@@ -95,6 +95,32 @@ class ExplainTest {
     }
 
     @Test
+    void when_aSchemaChangeWaitsForADeadNode_then_theInstantAndThePageSayWhoseLeaseItIs()
+            throws Exception {
+        Path scenario = Files.writeString(
+                folder.resolve("ddl.yaml"),
+                CUT.replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n4")
+                        .replace("nodes: 3", "nodes: 4")
+                        .replace(
+                                "kv, clients: 2, rate: 20/s, keys: 5",
+                                "records, clients: 1, rate: 10/s, schema_change_percent: 20, rows: 4, timeout: 20s"),
+                StandardCharsets.UTF_8);
+        Path store = folder.resolve("ddl");
+        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
+        Path latest = store.resolve("latest");
+        Session session = new Session();
+
+        assertThat(session.run("explain", latest.toString(), "--at", "3900ms"))
+                .as(session.err())
+                .isEqualTo(0);
+        assertThat(session.out())
+                .contains("schema changes wait for the descriptor lease of n4 for main, since ");
+        assertThat(latest.resolve("report.html"))
+                .content()
+                .contains("Descriptor leases that schema changes wait for");
+    }
+
+    @Test
     void when_aProgramAsks_then_itGetsWhatPeopleAreTold() throws Exception {
         Session session = new Session();
         assertThat(session.run("explain", run, "--at", "2s", "--format", "json"))

@@ -82,14 +82,11 @@ final class DescriptorLeaseLanes {
             if (!waiting.isEmpty()) {
                 all.add(new Lane.Segment(AWAITED, "", sinceNanos, endNanos));
             }
-            return all.stream()
-                    .map(wait -> new Lane.Segment(
-                            AWAITED,
-                            wait.untilNanos() > endNanos ? "" : wait.detail(),
-                            Math.max(0, wait.fromNanos()),
-                            Math.min(endNanos, wait.untilNanos())))
-                    .filter(wait -> wait.fromNanos() < wait.untilNanos())
-                    .toList();
+            // How a wait ends behind the run is no part of it.
+            all.replaceAll(wait -> wait.untilNanos() > endNanos
+                    ? new Lane.Segment(AWAITED, "", wait.fromNanos(), endNanos)
+                    : wait);
+            return LaneRecorder.cut(all, endNanos);
         }
     }
 }

@@ -56,19 +56,21 @@ final class LaneRecorder {
         List<Lane> lanes = new ArrayList<>();
         tracks.forEach((subject, track) -> {
             track.close(endNanos);
-            List<Lane.Segment> kept = new ArrayList<>();
-            for (Lane.Segment segment : track.segments) {
-                if (segment.untilNanos() > 0 && segment.fromNanos() < endNanos) {
-                    kept.add(new Lane.Segment(
-                            segment.value(),
-                            segment.detail(),
-                            Math.max(0, segment.fromNanos()),
-                            Math.min(endNanos, segment.untilNanos())));
-                }
-            }
-            lanes.add(new Lane(kind, names.of(subject), kept));
+            lanes.add(new Lane(kind, names.of(subject), cut(track.segments, endNanos)));
         });
         return lanes;
+    }
+
+    /** What there is of segments in [0, {@code endNanos}]. */
+    static List<Lane.Segment> cut(List<Lane.Segment> segments, long endNanos) {
+        return segments.stream()
+                .map(segment -> new Lane.Segment(
+                        segment.value(),
+                        segment.detail(),
+                        Math.max(0, segment.fromNanos()),
+                        Math.min(endNanos, segment.untilNanos())))
+                .filter(segment -> segment.fromNanos() < segment.untilNanos())
+                .toList();
     }
 
     /** Names subjects for people. */
