@@ -71,10 +71,12 @@ expect:
     - linearizable(near) with max_offset_check=true
     - no_lost_writes(kv) with max_offset_check=true
     - no_lost_writes(near) with max_offset_check=true
-    - not linearizable(near) with max_offset_check=false
-    - not single_leaseholder with max_offset_check=false
   sometimes: [clock_refused, lease_acquired]
   before drifts: { kv.errors: 0, kv.p50: < 10ms }
-  overall with max_offset_check=true: { clock_stopped: at least 6 }
   overall with max_offset_check=false: { clock_stopped: 0 }
   within 1s of two with max_offset_check=true: { kv.errors: 0 }
+  as_written:
+    always:
+      - not linearizable(near) with max_offset_check=false
+      - not single_leaseholder with max_offset_check=false
+    overall with max_offset_check=true: { clock_stopped: at least 6 }

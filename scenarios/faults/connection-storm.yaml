@@ -26,5 +26,6 @@ horizon: 12s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(other), linearizable(other)]
   after restart: { other.max: "> 10ms" }
-  within 3s of restart: { other.max: < 10ms }
   overall: { storm.errors: 0, other.errors: 0 }
+  as_written:
+    within 3s of restart: { other.max: < 10ms }

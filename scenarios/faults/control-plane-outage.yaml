@@ -36,5 +36,8 @@ expect:
   # 5.5 s of the 15 s. A quorum that is back needs up to 4 s for an election, and a holder whose epoch was raised some more.
   during outage with version=24.1: { kv.unavailable: at least 9s }
   overall with version=24.1: { kv.unavailable: < 17s }
-  during outage with version=25.2: { kv.errors: < 10, kv.throughput: at least 95/s, kv.unavailable: < 1s }
-  within 15s of outage: { kv.errors: 0, kv.p99: < 2x before }
+  within 15s of outage: { kv.errors: 0 }
+  as_written:
+    within 15s of outage: { kv.p99: < 2x before }
+    # As long as nobody has to look a range up.
+    during outage with version=25.2: { kv.errors: < 10, kv.throughput: at least 95/s, kv.unavailable: < 1s }

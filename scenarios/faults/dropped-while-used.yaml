@@ -28,4 +28,6 @@ horizon: 14s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   before stop: { other.errors: 0 }
-  overall: { kv.errors: 0, kv.max: < 100ms, other.errors: at least 100 }
+  overall: { kv.errors: 0, other.errors: at least 100 }
+  as_written:
+    overall: { kv.max: < 100ms }

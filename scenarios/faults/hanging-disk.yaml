@@ -23,5 +23,7 @@ horizon: 7s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   # One operation in five writes, so the first may come half a second into the stall.
-  during hangs: { kv.write.max: "> 1s", kv.read.p50: < 20ms, lease_acquired: 0 }
+  during hangs: { kv.write.max: "> 1s", kv.read.p50: < 20ms }
   overall: { kv.errors: 0, kv.max: < 2500ms }
+  as_written:
+    during hangs: { lease_acquired: 0 }

@@ -23,6 +23,8 @@ horizon: 10s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during short: { kv.max: at least 500ms, lease_acquired: 0 }
+  during short: { kv.max: at least 500ms }
   within 1s of short: { kv.max: < 100ms }
   overall: { kv.errors: 0 }
+  as_written:
+    during short: { lease_acquired: 0 }

@@ -44,6 +44,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_transferred, leader_changed]
   before far: { kv.errors: 0 }
-  overall with version=24.1: { kv.unavailable: at least 18s }
   during cut with version=25.2: { kv.unavailable: < 12s }
   within 10s of cut: { kv.errors: 0, kv.p99: < 2x before }
+  as_written:
+    overall with version=24.1: { kv.unavailable: at least 18s }

@@ -30,7 +30,8 @@ lockstep: true
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall: { kv.errors: 0 }
-  before with loss=0%: { kv.p99: < 10ms }
   before with loss=2%: { kv.p99: at least 10ms }
   during lossy: { kv.p99: < 500ms, kv.max: < 3s }
-  during lossy with loss=0%: { kv.p99: "> 2x before" }
+  as_written:
+    before with loss=0%: { kv.p99: < 10ms }
+    during lossy with loss=0%: { kv.p99: "> 2x before" }

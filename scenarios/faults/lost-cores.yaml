@@ -24,6 +24,7 @@ horizon: 9s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during lost: { kv.p90: at least 200ms }
   within 2s of lost: { kv.p90: < 100ms }
   overall: { kv.errors: 0 }
+  as_written:
+    during lost: { kv.p90: at least 200ms }

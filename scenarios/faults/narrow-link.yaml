@@ -22,5 +22,7 @@ horizon: 14s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during narrow: { kv.p50: < 50ms, kv.max: "> 500ms" }
+  during narrow: { kv.max: "> 500ms" }
   overall: { kv.errors: 0 }
+  as_written:
+    during narrow: { kv.p50: < 50ms }

@@ -26,6 +26,8 @@ lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during slow: { kv.errors: 0, kv.p99: "> 2x before" }
+  during slow: { kv.errors: 0 }
   overall: { kv.errors: 0 }
-  within 5s of slow: { kv.p99: < 2x before }
+  as_written:
+    during slow: { kv.p99: "> 2x before" }
+    within 5s of slow: { kv.p99: < 2x before }

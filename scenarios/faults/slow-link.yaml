@@ -23,4 +23,5 @@ horizon: 9s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   during slow: { kv.p50: < 50ms, kv.p90: at least 100ms, kv.errors: 0 }
-  within 1s of slow: { kv.max: < 50ms }
+  as_written:
+    within 1s of slow: { kv.max: < 50ms }

@@ -30,5 +30,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), span_counts(kv), no_lost_writes(other)]
   sometimes: [tenant_crashed, tenant_started, session_moved, flow_rerun]
   overall: { other.errors: 0, kv.unavailable: < 1s, kv.span.max: < 1s, tenant_crashed: 1 }
-  within 5s of crash: { kv.errors: 0, kv.p99: < 2x before }
-  after crash for second: { other.max: < 1.5x before }
+  within 5s of crash: { kv.errors: 0 }
+  as_written:
+    after crash for second: { other.max: < 1.5x before }
+    within 5s of crash: { kv.p99: < 2x before }

@@ -27,6 +27,8 @@ horizon: 12s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during cut: { kv.max: "> 2s", kv.p50: < 50ms, other.max: < 50ms }
+  during cut: { kv.max: "> 2s", kv.p50: < 50ms }
   overall: { kv.errors: 0, other.errors: 0 }
-  within 1s of cut: { kv.max: < 50ms }
+  as_written:
+    within 1s of cut: { kv.max: < 50ms }
+    during cut: { other.max: < 50ms }

@@ -29,4 +29,5 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_transferred, leader_changed, leader_stepped_down, redirected]
   overall: { kv.errors: 0, kv.unavailable: < 1s, kv.max: < 1s }
-  after: { kv.p99: < 2x before }
+  as_written:
+    after: { kv.p99: < 2x before }

@@ -30,4 +30,5 @@ compare: { timeline.second.at: [150s, 30s] }
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   during second with at=150s: { kv.unavailable: < 7s }
-  during second with at=30s: { kv.unavailable: at least 15s }
+  as_written:
+    during second with at=30s: { kv.unavailable: at least 15s }

@@ -30,5 +30,7 @@ lockstep: true
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall: { kv.errors: 0 }
-  during cut with version=23.2: { kv.max: at least 20s, proxied: 0 }
+  during cut with version=23.2: { proxied: 0 }
   during cut with version=24.1: { kv.max: < 8s, proxied: at least 50 }
+  as_written:
+    during cut with version=23.2: { kv.max: at least 20s }

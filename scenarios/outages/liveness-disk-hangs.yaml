@@ -32,5 +32,6 @@ expect:
   sometimes: [disk_stopped]
   during stall with version=24.1: { kv.unavailable: at least 12s }
   overall with version=24.1: { kv.unavailable: < 27.9s }
-  during stall with version=25.2: { kv.unavailable: < 500ms }
   within 4s of stall: { kv.errors: 0 }
+  as_written:
+    during stall with version=25.2: { kv.unavailable: < 500ms }

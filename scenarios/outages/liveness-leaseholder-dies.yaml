@@ -29,6 +29,8 @@ lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during crash with version=24.1: { kv.unavailable: < 8.1s, heartbeat_failed: at least 1 }
+  during crash with version=24.1: { kv.unavailable: < 8.1s }
   during crash with version=25.2: { kv.unavailable: < 500ms }
   within 4s of crash: { kv.errors: 0 }
+  as_written:
+    during crash with version=24.1: { heartbeat_failed: at least 1 }

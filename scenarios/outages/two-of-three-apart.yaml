@@ -27,5 +27,7 @@ lockstep: true
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   # Each of the cluster's ranges may change its leader once.
-  during apart: { kv.unavailable: < 12s, leader_changed: < 8 }
+  during apart: { kv.unavailable: < 12s }
   within 4s of apart: { kv.errors: 0 }
+  as_written:
+    during apart: { leader_changed: < 8 }

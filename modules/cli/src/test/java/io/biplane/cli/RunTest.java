@@ -149,6 +149,25 @@ class RunTest {
     }
 
     @Test
+    void when_aStoredRunHasTheAnomalyThatItExpects_then_checkAgreesWithIt() throws Exception {
+        Path file = Files.writeString(folder.resolve("anomaly.yaml"), """
+                scenario: rows vanish behind the clients' backs
+                clusters: { e: { nodes: 1, storage: heap } }
+                horizon: 4s
+                load: { kv: { workload: kv, clients: 2, rate: 20/s, keys: 5 } }
+                timeline: [{ at: 2s, sql: { statement: "DELETE FROM kv", virtual_cluster: main } }]
+                expect: { always: [not linearizable(kv)] }
+                """);
+        assertThat(session().run("run", file.toString(), "-q")).isZero();
+        Session check = session();
+
+        assertThat(check.run("check", folder.resolve("store/latest").toString()))
+                .as(check.out())
+                .isZero();
+        assertThat(check.out()).contains("broken, as expected");
+    }
+
+    @Test
     void when_aThresholdIsBroken_then_theCodeIs1AndTheLineOfTheFileIsNamed() throws Exception {
         Session session = session();
         int code = session.run(

@@ -92,6 +92,15 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void what_is_expected_as_written_neither_breaks_a_gate_nor_is_missed() throws IOException {
+        String written = file(
+                "written.yaml",
+                TINY.replace("overall:", "as_written: { before: { kv.max: < 1us } }, overall:"));
+
+        told(0, written, "--seeds=1", "--gate", "--repeat=0");
+    }
+
+    @Test
     void a_storm_that_moves_nothing_has_tried_nothing() throws IOException {
         String storm = file(
                 "storm.yaml",

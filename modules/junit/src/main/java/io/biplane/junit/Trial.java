@@ -166,7 +166,7 @@ final class Trial {
     /** Of a run that its test has left, that alone is judged which has to hold of any part. */
     private static VariantResult cutShort(VariantResult result, Scenario scenario) {
         List<String> safety = scenario.expectations().always().stream()
-                .filter(check -> !check.isBroken())
+                .filter(Check::hasToHold)
                 .map(Check::label)
                 .toList();
         return result.judgedBy(result.findings().checks().stream()

@@ -52,7 +52,8 @@ public final class RunCheck {
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
             if (load.isPresent()) {
-                var finding = LoadChecks.find(check, load.get(), history);
+                var finding =
+                        LoadChecks.demanded(check, LoadChecks.find(check, load.get(), history));
                 all.add(new Finding(check.label(), finding.outcome(), finding.detail()));
             }
         }

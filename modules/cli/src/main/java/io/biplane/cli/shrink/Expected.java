@@ -1,6 +1,7 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.scenario.expect.Expectations;
+import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
@@ -53,7 +54,9 @@ final class Expected {
             return all;
         }
         for (Tree.Entry entry : mapping.entries()) {
-            if (entry.value() instanceof Tree.Sequence sequence) {
+            if (entry.key().text().equals(ExpectShape.AS_WRITTEN.name())) {
+                all.addAll(singly(entry.value()));
+            } else if (entry.value() instanceof Tree.Sequence sequence) {
                 sequence.items()
                         .forEach(item -> all.add(
                                 under(entry, new Tree.Sequence(List.of(item), item.position()))));

@@ -310,7 +310,8 @@ final class SwarmRunner {
             throws InvalidScenario {
         List<Swarm.File> headers = new ArrayList<>();
         for (ScenarioFile file : files) {
-            headers.add(new Swarm.File(header(file, file, seeds.seeds().get(0))));
+            headers.add(new Swarm.File(
+                    header(file, file.withoutAsWritten(), seeds.seeds().get(0))));
         }
         return headers;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param kind which property
  * @param ownClass name of the class that checks, for {@link Kind#OWN}; else empty
  * @param load the load whose history is checked; empty for kinds that need none
- * @param isBroken whether it has to be found broken: the run is there to show that
+ * @param demand what has to be found
  * @param variant {@code key=value} of the only variant it is about; empty for all
  * @param position where it was asked for; the {@code scenario} key when it is there by default
  */
@@ -19,12 +19,42 @@ public record Check(
         Kind kind,
         Optional<String> ownClass,
         Optional<String> load,
-        boolean isBroken,
+        Demand demand,
         Optional<String> variant,
         SourcePosition position) {
     /** One that has to hold in every variant. */
     public Check(Kind kind, Optional<String> load, SourcePosition position) {
-        this(kind, Optional.empty(), load, false, Optional.empty(), position);
+        this(kind, Optional.empty(), load, Demand.HOLDS, Optional.empty(), position);
+    }
+
+    /** What has to be found of a property. */
+    public enum Demand {
+        HOLDS(""),
+        /** The run is there to show that. */
+        BROKEN("not "),
+        /** It is looked at and told: an anomaly that some runs have. */
+        EITHER("maybe not ");
+
+        private final String prefix;
+
+        Demand(String prefix) {
+            this.prefix = prefix;
+        }
+
+        /** What stands before the check in the language, with its space. */
+        public String prefix() {
+            return prefix;
+        }
+    }
+
+    /** Whether both look at the same, whatever they demand of it. */
+    public boolean isOfSameProperty(Check other) {
+        return kind == other.kind && ownClass.equals(other.ownClass) && load.equals(other.load);
+    }
+
+    /** Whether a run fails when the property is broken. */
+    public boolean hasToHold() {
+        return demand == Demand.HOLDS;
     }
 
     /** The properties. */
@@ -97,7 +127,7 @@ public record Check(
      * What it says of a run it is about: {@code linearizable(kv)}, {@code not linearizable(kv)}.
      */
     public String label() {
-        return (isBroken ? "not " : "")
+        return demand.prefix()
                 + ownClass.map(name -> name.replaceAll(".*[.$]", "")).orElse(kind.word())
                 + load.map(name -> "(" + name + ")").orElse("");
     }

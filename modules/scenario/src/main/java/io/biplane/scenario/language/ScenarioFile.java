@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A scenario file without mistakes, from which scenarios are made for any seed. */
 public final class ScenarioFile {
@@ -200,11 +201,19 @@ public final class ScenarioFile {
 
     /** The same for whoever judges {@code sometimes} over many seeds. */
     public ScenarioFile withoutSometimes() {
-        List<Variants.Of> without = variants.stream()
-                .map(one -> new Variants.Of(one.variant(), SwarmDraw.withoutSometimes(one.tree())))
+        return with(SwarmExpectations::withoutSometimes);
+    }
+
+    /** The same with no more expected of it than the seeds of a swarm are judged by together. */
+    public ScenarioFile withoutAsWritten() {
+        return with(SwarmExpectations::withoutAsWritten);
+    }
+
+    private ScenarioFile with(UnaryOperator<Tree> change) {
+        List<Variants.Of> all = variants.stream()
+                .map(one -> new Variants.Of(one.variant(), change.apply(one.tree())))
                 .toList();
-        ScenarioFile changed =
-                new ScenarioFile(file, SwarmDraw.withoutSometimes(tree), seed, without, drawing);
+        ScenarioFile changed = new ScenarioFile(file, change.apply(tree), seed, all, drawing);
         changed.notes.addAll(notes);
         return changed;
     }

@@ -97,20 +97,11 @@ final class SwarmDraw {
 
     /** The file, or a variant of it, with changes. */
     static Tree change(Tree file, List<Change> changes) {
-        Tree changed = withoutSometimes(withIds(file));
+        Tree changed = SwarmExpectations.ofSeed(withIds(file));
         for (Change change : changes) {
             changed = change.path().set(changed, change.value()).orElseThrow();
         }
         return changed;
-    }
-
-    /** A seed need not see what has to happen sometimes; all seeds together have to. */
-    static Tree withoutSometimes(Tree file) {
-        String expect = ScenarioKeys.EXPECT.name();
-        return file.at(expect, "sometimes")
-                .flatMap(written -> Overlay.set(
-                        file, expect, Overlay.without(file.at(expect).orElseThrow(), "sometimes")))
-                .orElse(file);
     }
 
     /** Steps go by their ids, so that all need one. */

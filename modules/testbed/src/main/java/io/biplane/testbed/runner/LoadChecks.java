@@ -4,6 +4,7 @@ import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.own.OwnClass;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecks;
@@ -54,6 +55,25 @@ public final class LoadChecks {
                     VERSION_ORDER ->
                 throw new IllegalArgumentException("not a check of a history: " + check.kind());
         };
+    }
+
+    /** What a finding means to a check that has to be found broken, or may be. */
+    public static Finding demanded(Check check, Finding found) {
+        if (check.hasToHold() || found.outcome() == Outcome.UNKNOWN) {
+            return found;
+        }
+        if (check.demand() == Check.Demand.EITHER) {
+            String how = found.outcome() == Outcome.BROKEN ? "broken, as it may be: " : "holds: ";
+            return new Finding(Outcome.HELD, how + found.detail(), found.atNanos());
+        }
+        return found.outcome() == Outcome.BROKEN
+                ? new Finding(
+                        Outcome.HELD, "broken, as expected: " + found.detail(), found.atNanos())
+                : new Finding(
+                                Outcome.BROKEN,
+                                "holds, and was expected to be broken: " + found.detail(),
+                                found.atNanos())
+                        .signed("holds, and was expected to be broken");
     }
 
     private static Finding noLostWrites(LoadSpec load, List<HistoryEvent> events) {

@@ -336,7 +336,7 @@ final class VariantOutcome {
     private CheckResult check(Seen seen, Check check, boolean interrupted) {
         Finding finding = interrupted && check.kind().needsLoad()
                 ? new Finding(Outcome.UNKNOWN, "the run was interrupted", OptionalLong.empty())
-                : expected(check, find(seen, check));
+                : LoadChecks.demanded(check, find(seen, check));
         return new CheckResult(
                 check.label(),
                 CheckResult.Kind.ALWAYS,
@@ -354,21 +354,6 @@ final class VariantOutcome {
                 .filter(index -> index >= 0)
                 .max(Comparator.naturalOrder())
                 .map(index -> "history.jsonl:" + (index + 1));
-    }
-
-    /** What a finding means to a check that has to be found broken. */
-    private static Finding expected(Check check, Finding found) {
-        if (!check.isBroken() || found.outcome() == Outcome.UNKNOWN) {
-            return found;
-        }
-        return found.outcome() == Outcome.BROKEN
-                ? new Finding(
-                        Outcome.HELD, "broken, as expected: " + found.detail(), found.atNanos())
-                : new Finding(
-                                Outcome.BROKEN,
-                                "holds, and was expected to be broken: " + found.detail(),
-                                found.atNanos())
-                        .signed("holds, and was expected to be broken");
     }
 
     /**

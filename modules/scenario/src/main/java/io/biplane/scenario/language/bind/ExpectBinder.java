@@ -54,6 +54,7 @@ final class ExpectBinder {
         List<Check> written = expected.always().stream()
                 .filter(check -> check.variant().map(variant::has).orElse(true))
                 .toList();
+        checkDemands(written);
         List<Check.Kind> always = new ArrayList<>(ALWAYS);
         if (known.clusters().areSeveral()) {
             always.add(Check.Kind.CLUSTER_ISOLATION);
@@ -84,6 +85,23 @@ final class ExpectBinder {
             }
         }
         return new Expectations(checks, sometimes, thresholds, FaultBudget.NONE, false);
+    }
+
+    /** One run has one finding of a check. */
+    private void checkDemands(List<Check> checks) {
+        for (int i = 0; i < checks.size(); i++) {
+            Check check = checks.get(i);
+            checks.subList(0, i).stream()
+                    .filter(other ->
+                            other.isOfSameProperty(check) && other.demand() != check.demand())
+                    .findFirst()
+                    .ifPresent(other -> known.context()
+                            .report(
+                                    check.position(),
+                                    Problem.Kind.MEANING,
+                                    "'" + check.label() + "' contradicts '" + other.label() + "'",
+                                    "keep one, or give each its variant: 'with <key>=<value>'"));
+        }
     }
 
     private void checkLoad(Check check) {

@@ -19,14 +19,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Shape of {@code expect}: two known keys, and scopes with metrics under them. */
+/** Shape of {@code expect}: three known keys, and scopes with metrics under them. */
 public final class ExpectShape implements Shape<ExpectShape.Expected> {
     public static final SchemaKey<List<Check>> ALWAYS = SchemaKey.optional(
             "always",
             ListShape.oneOrMore(Measures.CHECK),
             "Checks that hold at every moment. 'not' before one: it has to be found broken, which is "
-                    + "what the run is there to show. 'with <key>=<value>' behind one: in that "
+                    + "what the run is there to show; 'maybe not': it may be. 'with <key>=<value>' behind one: in that "
                     + "variant only.");
     public static final SchemaKey<List<Coverage>> SOMETIMES = SchemaKey.optional(
             "sometimes",
@@ -38,16 +40,34 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
     public static final MapShape<Scope, List<MapShape.Named<Metric, BoundText>>> SCOPES =
             new MapShape<>(Scopes.SCOPE, new MapShape<>(Measures.METRIC, Measures.BOUND, 1), 0);
 
-    /** The only instance. */
-    public static final ExpectShape EXPECT = new ExpectShape();
+    /** What holds of the file as it is written, and need not of what a swarm makes of it. */
+    public static final SchemaKey<Expected> AS_WRITTEN = SchemaKey.optional(
+            "as_written",
+            new ExpectShape(List.of(ALWAYS)),
+            "Checks and bounds that need all steps of the timeline, or the conditions that the file leaves at their defaults. A swarm, which draws both, does not judge them.");
 
-    private ExpectShape() {}
+    /** All of {@code expect}. */
+    public static final ExpectShape EXPECT =
+            new ExpectShape(List.of(ALWAYS, SOMETIMES, AS_WRITTEN));
+
+    private final List<SchemaKey<?>> keys;
+
+    private ExpectShape(List<SchemaKey<?>> keys) {
+        this.keys = keys;
+    }
 
     /** What was read. */
     public record Expected(
             List<Check> always,
             List<Coverage> sometimes,
-            List<MapShape.Named<Scope, List<MapShape.Named<Metric, BoundText>>>> scopes) {}
+            List<MapShape.Named<Scope, List<MapShape.Named<Metric, BoundText>>>> scopes) {
+        private Expected and(Expected more) {
+            return new Expected(
+                    Stream.concat(always.stream(), more.always.stream()).toList(),
+                    sometimes,
+                    Stream.concat(scopes.stream(), more.scopes.stream()).toList());
+        }
+    }
 
     @Override
     public Optional<Expected> read(Tree tree, ReadContext context) {
@@ -65,17 +85,25 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
         }
         List<Check> always = known(ALWAYS, mapping, context).orElse(List.of());
         List<Coverage> sometimes = known(SOMETIMES, mapping, context).orElse(List.of());
+        Expected asWritten = known(AS_WRITTEN, mapping, context).orElse(sample());
         List<Tree.Entry> rest = mapping.entries().stream()
-                .filter(entry -> !entry.key().text().equals(ALWAYS.name())
-                        && !entry.key().text().equals(SOMETIMES.name()))
+                .filter(entry -> EXPECT.keys.stream()
+                        .noneMatch(key -> key.name().equals(entry.key().text())))
                 .toList();
         return SCOPES.read(new Tree.Mapping(rest, tree.position()), context)
-                .map(scopes -> new Expected(always, sometimes, scopes));
+                .map(scopes -> new Expected(always, sometimes, scopes).and(asWritten));
     }
 
-    private static <T> Optional<T> known(
-            SchemaKey<T> key, Tree.Mapping mapping, ReadContext context) {
-        return mapping.get(key.name()).flatMap(value -> key.shape().read(value, context));
+    private <T> Optional<T> known(SchemaKey<T> key, Tree.Mapping mapping, ReadContext context) {
+        return mapping.get(key.name())
+                .flatMap(value -> keys.contains(key)
+                        ? key.shape().read(value, context)
+                        : context.report(
+                                value.position(),
+                                Problem.Kind.SHAPE,
+                                "'" + key.name() + "' cannot stand under '" + AS_WRITTEN.name()
+                                        + "'",
+                                "write it under 'expect' itself"));
     }
 
     @Override
@@ -85,13 +113,15 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
 
     @Override
     public String describe() {
-        return "a mapping with always, sometimes, and scopes such as 'during drain'";
+        return "a mapping with "
+                + keys.stream().map(SchemaKey::name).collect(Collectors.joining(", "))
+                + ", and scopes such as 'during drain'";
     }
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
         Map<String, Object> properties = new LinkedHashMap<>();
-        for (SchemaKey<?> key : List.<SchemaKey<?>>of(ALWAYS, SOMETIMES)) {
+        for (SchemaKey<?> key : keys) {
             Map<String, Object> property = new LinkedHashMap<>();
             property.put("description", key.doc());
             property.putAll(key.shape().schema(definitions));

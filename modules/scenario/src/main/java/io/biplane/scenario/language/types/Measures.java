@@ -11,15 +11,18 @@ import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks, coverage, metrics and bounds. */
 public final class Measures {
+    private static final String DEMAND = "(not |maybe not )?";
     private static final Map<String, Check.Kind> CHECKS = checks();
     private static final Map<String, Coverage.Word> COVERAGE =
             Names.wordsOf(Coverage.Word.values());
@@ -49,7 +52,7 @@ public final class Measures {
                     "raft_safety",
                     checkPattern(),
                     Measures::check)
-            .withSchema(OwnClasses.pattern(checkPattern() + "|(not )?" + OwnClasses.NAME + "\\("
+            .withSchema(OwnClasses.pattern(checkPattern() + "|" + DEMAND + OwnClasses.NAME + "\\("
                     + Names.NAME + "\\)" + Names.WITH));
 
     /** An item of {@code sometimes}. */
@@ -84,11 +87,11 @@ public final class Measures {
         for (Check.Kind kind : CHECKS.values()) {
             forms.add(kind.word() + (kind.needsLoad() ? "\\(" + Names.NAME + "\\)" : ""));
         }
-        return "(not )?(" + String.join("|", forms) + ")" + Names.WITH;
+        return DEMAND + "(" + String.join("|", forms) + ")" + Names.WITH;
     }
 
     private static Check check(String text, SourcePosition position) throws BadValue {
-        Matcher call = Pattern.compile("(not )?([^( ]*)(?:\\((.*?)\\))?(?: with ([^ =]+=.+))?")
+        Matcher call = Pattern.compile(DEMAND + "([^( ]*)(?:\\((.*?)\\))?(?: with ([^ =]+=.+))?")
                 .matcher(text);
         boolean parsed = call.matches();
         Optional<String> ownClass = Optional.of(parsed ? call.group(2) : "")
@@ -112,9 +115,13 @@ public final class Measures {
         if (load.isPresent()) {
             Names.NAME_TYPE.parser().parse(load.get(), position);
         }
-        boolean isBroken = call.group(1) != null;
+        String prefix = Objects.requireNonNullElse(call.group(1), "");
+        Check.Demand demand = Arrays.stream(Check.Demand.values())
+                .filter(one -> one.prefix().equals(prefix))
+                .findFirst()
+                .orElseThrow();
         return new Check(
-                kind, ownClass, load, isBroken, Optional.ofNullable(call.group(4)), position);
+                kind, ownClass, load, demand, Optional.ofNullable(call.group(4)), position);
     }
 
     private static Coverage coverage(String text, SourcePosition position) throws BadValue {

@@ -13,7 +13,16 @@ import java.util.regex.Pattern;
 /** Scopes of thresholds: {@code during drain for main with virtualized=true}. */
 public final class Scopes {
     private static final List<String> WORDS = List.of(
-            "overall", "during", "within", "before", "after", "for", "with", "always", "sometimes");
+            "overall",
+            "during",
+            "within",
+            "before",
+            "after",
+            "for",
+            "with",
+            "always",
+            "sometimes",
+            "as_written");
 
     private static final String WINDOW = "overall|during " + Names.STEP + "|within "
             + DurationText.PATTERN + " of " + Names.STEP + "|before( (?!for |with )" + Names.STEP
@@ -76,7 +85,7 @@ public final class Scopes {
         return BadValue.shape(
                 "unknown key or scope '" + text + "' in expect"
                         + (WORDS.contains(first) ? "" : Suggestion.hint(first, WORDS)),
-                "always, sometimes, overall, during <step>, within <duration> of <step>, before "
+                "always, sometimes, as_written, overall, during <step>, within <duration> of <step>, before "
                         + "[<step>],"
                         + " after [<step>]; each may end in 'for <virtual cluster>' and 'with "
                         + "<key>=<value>'");

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.canary;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.WorkloadSpec;
@@ -45,7 +46,7 @@ public record Planting(Canary canary) implements Driver {
 
     private static Optional<LoadSpec> checked(Scenario scenario) {
         return scenario.expectations().always().stream()
-                .filter(check -> !check.isBroken())
+                .filter(Check::hasToHold)
                 .flatMap(check -> check.load().stream())
                 .flatMap(name -> scenario.load(name).stream())
                 .filter(Planting::isKnown)
