@@ -83,9 +83,13 @@ public interface KvServerProtocol {
     @TraceName("kv-server.replica-available")
     record ReplicaAvailable(RangeDescriptor descriptor, BatchExecutor replica) implements Command {}
 
-    /** The store has no replica of the range any more. */
+    /**
+     * The store has no replica of the range any more.
+     *
+     * @param forgotten run when no batch goes to it any more
+     */
     @TraceName("kv-server.replica-gone")
-    record ReplicaGone(RangeId range) implements Command {}
+    record ReplicaGone(RangeId range, Runnable forgotten) implements Command {}
 
     /** Asks for the counts of all tenants. */
     @TraceName("kv-server.count-traffic")

@@ -20,7 +20,7 @@ import java.util.Optional;
 /** The rules of leases. Pure functions. */
 public final class LeaseCore {
     /** Share of the ranges that may have leader leases. */
-    private static final Setting<Double> FORTIFIED = Setting.fraction(
+    public static final Setting<Double> FORTIFIED = Setting.fraction(
             "kv.raft.leader_fortification.fraction_enabled", SettingScope.SYSTEM_ONLY);
 
     private LeaseCore() {}

@@ -113,6 +113,8 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
     /** Nodes whose epoch this one is raising: one attempt a node at a time. */
     private final TreeSet<NodeId> changing = new TreeSet<>();
+    /** Changes of membership that were refused; they are tried again with the next heartbeat. */
+    private final List<Change> postponed = new ArrayList<>();
     /** Who waits until a record that shows this node as draining, or not any more, is stored. */
     private final List<ActorRef<Stored>> awaitingDraining = new ArrayList<>();
     /** This node's own record: what is stored as far as known, and what it wants stored. */
@@ -187,6 +189,9 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         if (!Buggify.at(BuggifyPoint.LIVENESS_BEAT_SKIPPED)) {
             beginHeartbeat();
         }
+        List<Change> due = List.copyOf(postponed);
+        postponed.clear();
+        due.forEach(this::again);
         report.refresh();
         return this;
     }
@@ -334,6 +339,8 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
             again(change);
         } else if (reply instanceof BatchReply.Ambiguous) {
             again(change); // says what is there now
+        } else if (!change.bump()) {
+            postponed.add(change); // for an epoch, replicas ask again
         }
     }
 

@@ -221,12 +221,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
      * {@code replica_raft_quiesce.go}.
      */
     private boolean mayQuiesce() {
-        return proposer.isIdle()
-                && requests.isIdle()
-                && changer.isIdle()
-                && leasing.maySatisfy()
-                && leasing.lease().orElseThrow().kind() != LeaseKind.EXPIRATION
-                && leasing.lease().orElseThrow().kind() == leasing.wanted();
+        return proposer.isIdle() && requests.isIdle() && changer.isIdle() && leasing.needsNoCare();
     }
 
     void lookAgain() {
@@ -237,6 +232,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                 core().campaign(nowNanos);
             }
         }
+        // A leader beats before it sleeps again: with that it asks for the promises that it lacks.
+        isBusySinceTick |= core().isLeader();
         core().supportChanged(nowNanos);
         if (!hasLeft()) {
             changer.look(nowNanos);
@@ -458,7 +455,10 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     public void onSnapshotApplied() {
         RangeState state = group.state().orElseThrow();
         proposer.abandon();
-        state.lease().filter(leaseMoves::isNewSequence).ifPresent(lease -> onLease(lease, false));
+        // Only its holder tells of a lease, and may learn of it in no other way.
+        state.lease()
+                .filter(leaseMoves::isNewSequence)
+                .ifPresent(lease -> onLease(lease, leasing.holds()));
         reporter.available(state.descriptor());
         requests.resume();
     }

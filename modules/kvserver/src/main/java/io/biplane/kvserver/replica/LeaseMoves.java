@@ -19,7 +19,6 @@ import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.core.RaftCore;
 import io.biplane.raft.port.RaftStatus;
-import io.biplane.raft.progress.ProgressState;
 
 import java.util.List;
 import java.util.Optional;
@@ -278,26 +277,18 @@ final class LeaseMoves {
             return Optional.of("no voter that stays on " + to);
         }
         if (group.core().isLeader()
-                && !isCaughtUp(ReplicaId.of(target.get().replicaId()), LAG_ALLOWED)) {
+                && !status().isCaughtUp(ReplicaId.of(target.get().replicaId()), LAG_ALLOWED)) {
             return Optional.of("the replica on " + to + " lags");
         }
         return Optional.empty();
     }
 
-    /** Whether a follower holds everything that is committed but for so many entries. */
-    private boolean isCaughtUp(ReplicaId replica, long lagAllowed) {
-        RaftStatus status = group.core().status();
-        for (RaftStatus.Follower follower : status.followers()) {
-            if (follower.replica().is(replica)) {
-                return follower.state() == ProgressState.REPLICATE
-                        && follower.matchIndex() + lagAllowed >= status.log().committedIndex();
-            }
-        }
-        return false;
+    private RaftStatus status() {
+        return group.core().status();
     }
 
     /** Entries a follower may lack and still be handed something: what is in flight. Our choice. */
-    private static final long LAG_ALLOWED = 64;
+    static final long LAG_ALLOWED = 64;
 
     /**
      * A leader without the lease hands leadership to whoever holds it and has everything that is
@@ -314,7 +305,8 @@ final class LeaseMoves {
         if (!holder.equals(context.self()) && obstacle(holder).isEmpty()) {
             RangeDescriptor descriptor = group.state().orElseThrow().descriptor();
             long replica = Members.on(descriptor, holder).orElseThrow().replicaId();
-            if (context.isDraining(context.self()) || isCaughtUp(ReplicaId.of(replica), 0)) {
+            if (context.isDraining(context.self())
+                    || status().isCaughtUp(ReplicaId.of(replica), 0)) {
                 order(holder);
             }
         }

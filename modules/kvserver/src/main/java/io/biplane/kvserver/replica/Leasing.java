@@ -74,7 +74,17 @@ final class Leasing {
         return maySatisfy(view());
     }
 
-    /** The same for somebody who only watches the run, which does not depend on that. */
+    /** Whether this node may serve, under a lease that is neither to be renewed nor replaced. */
+    boolean needsNoCare() {
+        return maySatisfy()
+                && lease().orElseThrow().kind() != LeaseKind.EXPIRATION
+                && lease().orElseThrow().kind() == wanted();
+    }
+
+    /**
+     * Whether this node may serve, for somebody who only watches the run, which does not depend on
+     * that.
+     */
     boolean isSeenToSatisfy() {
         return maySatisfy(new View(true));
     }

@@ -8,8 +8,6 @@ import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.ProposalResult;
-import io.biplane.raft.port.RaftStatus;
-import io.biplane.raft.progress.ProgressState;
 
 import java.util.Optional;
 
@@ -168,7 +166,9 @@ final class MemberChanger {
         Optional<ReplicaDescriptor> learner = Members.on(now, incoming);
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
-        } else if (isCaughtUp(ReplicaId.of(learner.get().replicaId()))) {
+        } else if (group.core()
+                .status()
+                .isCaughtUp(ReplicaId.of(learner.get().replicaId()), LeaseMoves.LAG_ALLOWED)) {
             boolean swaps = wanted.remove().filter(now::isOn).isPresent();
             propose(
                     swaps
@@ -193,17 +193,6 @@ final class MemberChanger {
                 .isPresent();
     }
 
-    private boolean isCaughtUp(ReplicaId replica) {
-        RaftStatus status = group.core().status();
-        for (RaftStatus.Follower follower : status.followers()) {
-            if (follower.replica().is(replica)) {
-                return follower.state() == ProgressState.REPLICATE
-                        && follower.matchIndex() + 64 >= status.log().committedIndex();
-            }
-        }
-        return false;
-    }
-
     /**
      * A member that will be a voter, holds the log and does not drain gets the lease; asked again
      * at each look.
@@ -211,7 +200,9 @@ final class MemberChanger {
     private void makeWay(RangeDescriptor next) {
         next.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
-                .filter(replica -> isCaughtUp(ReplicaId.of(replica.replicaId())))
+                .filter(replica -> group.core()
+                        .status()
+                        .isCaughtUp(ReplicaId.of(replica.replicaId()), LeaseMoves.LAG_ALLOWED))
                 .map(ReplicaDescriptor::node)
                 .filter(node -> !context.isDraining(node))
                 .findFirst()

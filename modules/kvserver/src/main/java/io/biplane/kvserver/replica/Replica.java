@@ -110,6 +110,12 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @TraceName("replica.replaced")
     public record Replaced(long replicaId) implements Command {}
 
+    /** To a replica that has told that it is gone: no batch comes behind this. */
+    @TraceName("replica.stop")
+    public enum Stop implements Command {
+        INSTANCE
+    }
+
     /** While the node drains its replicas are reluctant to lead. */
     @TraceName("replica.set-draining")
     public record SetDraining(boolean isDraining) implements Command {}
@@ -244,7 +250,20 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
             work.run();
             replica.endTurn();
         });
-        return replica.isGone() ? Behaviors.stopped() : this;
+        return replica.isGone() ? gone() : this;
+    }
+
+    /** Batches come until the kv-server has heard, and nothing else would answer them. */
+    private Behavior<Command> gone() {
+        return Behaviors.receive(Command.class)
+                .onMessage(Execute.class, execute -> {
+                    replica.execute(execute);
+                    return Behaviors.same();
+                })
+                .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
+                .onAnyMessage(late -> Behaviors.same())
+                .onSignal(ChildFailed.class, Replica::onLogFailed)
+                .build();
     }
 
     /**

@@ -12,13 +12,14 @@ import java.util.TreeSet;
 
 /**
  * Remembers what the store last saw of each peer, to tell the replicas only of what matters to
- * them: a peer that came alive or died, an epoch raised, support given up or regained. Renewals,
- * the bulk of all changes, matter to nobody.
+ * them: a peer that came alive or died, an epoch raised, support given up or regained. Renewals in
+ * time, the bulk of all changes, matter to nobody.
  */
 final class PeerMarks {
     private record Mark(boolean isLive, long epoch, boolean isDraining) {}
 
     private final TreeMap<NodeId, Mark> liveness = new TreeMap<>();
+    private final TreeMap<NodeId, Timestamp> expirations = new TreeMap<>();
     private final Epochs given = new Epochs();
     private final Epochs received = new Epochs();
 
@@ -32,6 +33,24 @@ final class PeerMarks {
             }
         }
         return news;
+    }
+
+    /**
+     * Nodes whose record is renewed when requests may be waiting for that: after it has run out,
+     * or, this node's own, in the stasis of its epoch leases. Both begin by time alone, so no
+     * earlier view has shown them. To be asked of each view.
+     */
+    TreeSet<NodeId> renewedLate(
+            LivenessView view, NodeId self, Timestamp now, long maxOffsetNanos) {
+        TreeSet<NodeId> late = new TreeSet<>();
+        for (LivenessRecord record : view.records().values()) {
+            Timestamp before = expirations.put(record.node(), record.expiration());
+            Timestamp needed = record.node().equals(self) ? now.plusNanos(maxOffsetNanos) : now;
+            if (before != null && !before.isAfter(needed) && record.expiration().isAfter(needed)) {
+                late.add(record.node());
+            }
+        }
+        return late;
     }
 
     /**

@@ -228,8 +228,12 @@ final class Replicas {
     // ---- burying
 
     void onGone(RangeId range, long nextReplicaId) {
-        hosted.computeIfPresent(range, (id, known) -> known.gone(nextReplicaId));
-        setup.ports().kvServer().tell(new KvServerProtocol.ReplicaGone(range));
+        Hosted left = hosted.get(range).gone(nextReplicaId);
+        hosted.put(range, left);
+        setup.ports()
+                .kvServer()
+                .tell(new KvServerProtocol.ReplicaGone(
+                        range, () -> left.ref().tell(Replica.Stop.INSTANCE)));
     }
 
     /** A replica has stopped: what it held is wiped, and its id is remembered as settled. */

@@ -19,6 +19,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.lease.LeaseCore;
 import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaNotice;
@@ -119,8 +120,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
     private record PeersChanged(TreeSet<NodeId> dependedOn, TreeSet<NodeId> supporters)
             implements Command {}
 
-    @TraceName("store.version-changed")
-    private enum VersionChanged implements Command {
+    /** The version or a setting has changed by which ranges get their kind of lease. */
+    @TraceName("store.lease-kinds-changed")
+    private enum LeaseKindsChanged implements Command {
         INSTANCE
     }
 
@@ -198,7 +200,10 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 .transport()
                 .bind(SERVICE, getContext().messageAdapter(RaftEnvelope.class, Received::new));
         tellOfPeers(self);
-        setup.views().version().onChange(version -> self.tell(VersionChanged.INSTANCE));
+        setup.views().version().onChange(version -> self.tell(LeaseKindsChanged.INSTANCE));
+        setup.views()
+                .settings()
+                .onChange(LeaseCore.FORTIFIED, share -> self.tell(LeaseKindsChanged.INSTANCE));
         replicateQueue.begin(now());
         leaseQueue.begin(now());
         if (Bootstrap.isDone(setup.engine())) {
@@ -217,8 +222,11 @@ public final class Store extends AbstractBehavior<Store.Command> {
      */
     private void tellOfPeers(ActorRef<Command> self) {
         PeerMarks seen = new PeerMarks();
+        long maxOffsetNanos = setup.settings().config().maxOffsetNanos();
         setup.views().liveness().onChange(view -> {
-            TreeSet<NodeId> news = seen.newsOfLiveness(view, hybridNow());
+            Timestamp now = hybridNow();
+            TreeSet<NodeId> news = seen.newsOfLiveness(view, now);
+            news.addAll(seen.renewedLate(view, setup.self(), now, maxOffsetNanos));
             if (!news.isEmpty()) {
                 self.tell(new PeersChanged(news, new TreeSet<>()));
             }
@@ -249,7 +257,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 .onMessageEquals(Flush.INSTANCE, this::onFlush)
                 .onMessageEquals(Alarm.INSTANCE, this::onAlarm)
                 .onMessage(PeersChanged.class, this::onPeersChanged)
-                .onMessageEquals(VersionChanged.INSTANCE, this::onVersionChanged)
+                .onMessageEquals(LeaseKindsChanged.INSTANCE, this::onLeaseKindsChanged)
                 .onMessage(Bootstrapped.class, this::onBootstrapped)
                 .onMessage(RecordAnswered.class, this::onRecordAnswered)
                 .onMessage(TransferAllLeases.class, this::onTransferAllLeases)
@@ -400,7 +408,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         return this;
     }
 
-    private Behavior<Command> onVersionChanged() {
+    private Behavior<Command> onLeaseKindsChanged() {
         replicas.all().forEach(hosted -> hosted.ref().tell(Replica.LookAgain.INSTANCE));
         return this;
     }

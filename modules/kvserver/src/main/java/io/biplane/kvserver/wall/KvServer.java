@@ -181,6 +181,7 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
 
     private Behavior<KvServerProtocol.Command> onReplicaGone(KvServerProtocol.ReplicaGone gone) {
         replicas.remove(gone.range());
+        gone.forgotten().run();
         return this;
     }
 

@@ -44,4 +44,17 @@ public record RaftStatus(
             long snapshotIndex,
             int inflightCount,
             boolean isActive) {}
+
+    /**
+     * Whether a follower holds everything that is committed but for so many entries, which the log
+     * still has; false unless this replica leads. One that was away may need a snapshot before it
+     * has rejected anything. Source: CockroachDB {@code raftutil.ReplicaMayNeedSnapshot}.
+     */
+    public boolean isCaughtUp(ReplicaId replica, long lagAllowed) {
+        return followers.stream()
+                .anyMatch(follower -> follower.replica().is(replica)
+                        && follower.state() == ProgressState.REPLICATE
+                        && follower.matchIndex() >= log.compactedIndex()
+                        && follower.matchIndex() + lagAllowed >= log.committedIndex());
+    }
 }
