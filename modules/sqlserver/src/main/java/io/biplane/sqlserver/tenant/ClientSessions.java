@@ -20,6 +20,7 @@ import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * The clients of a tenant server: proves who they are, opens their sessions and knows those that
@@ -46,14 +47,18 @@ final class ClientSessions {
     private final SessionSetup sessionSetup;
     private final TreeMap<Long, ActorRef<SessionProtocol.Command>> open = new TreeMap<>();
     private final KeepAlive keepAlive;
+    private final BooleanSupplier isRefusing;
     private long lastId;
 
+    /** @param isRefusing whether a drain lets no new client in */
     ClientSessions(
             ActorContext<TenantServerProtocol.Command> context,
             TenantServerSetup setup,
             ServerState state,
             KvPort kv,
-            SessionSetup sessionSetup) {
+            SessionSetup sessionSetup,
+            BooleanSupplier isRefusing) {
+        this.isRefusing = isRefusing;
         this.context = context;
         this.setup = setup;
         this.state = state;
@@ -81,6 +86,9 @@ final class ClientSessions {
 
     /** Opens a session for a client that can prove its user, or says what proves one. */
     void take(ConnectProtocol.ToServer request) {
+        if (isTurnedAway(request)) {
+            return;
+        }
         if (request instanceof ConnectProtocol.Connect connect) {
             verifier(connect.user()).then(verifier -> admit(connect, verifier));
         } else if (request instanceof ConnectProtocol.Identify identify) {
@@ -150,7 +158,19 @@ final class ClientSessions {
         open(connect);
     }
 
+    private boolean isTurnedAway(ConnectProtocol.ToServer request) {
+        boolean isDraining = isRefusing.getAsBoolean();
+        if (isDraining) {
+            refuse(request, "57P01", "server is not accepting clients, try another node");
+        }
+        return isDraining;
+    }
+
     private void open(ConnectProtocol.Connect connect) {
+        // A drain may have told its sessions while the user was read; it would not tell this one.
+        if (isTurnedAway(connect)) {
+            return;
+        }
         long connectionsMax = CONNECTIONS_MAX.in(state.settings());
         if (connectionsMax >= 0 && open.size() >= connectionsMax) {
             connect.replyTo()

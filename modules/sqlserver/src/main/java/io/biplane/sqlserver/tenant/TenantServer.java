@@ -133,11 +133,13 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 setup.coordinator(),
                 state,
                 setup.costs());
-        this.sessions = new ClientSessions(context, setup, state, kv, sessionSetup);
+
         this.instance = new SqlInstance(
                 setup, new ControlContext(ControlContext.NODE_USER, kv, coordinator, state), kv);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
+        this.sessions = new ClientSessions(
+                context, setup, state, kv, sessionSetup, drainer::refusesConnections);
     }
 
     private Promise<BatchReply> renewInstance(KvPort port) {
@@ -336,13 +338,6 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     // ------------------------------------------------------------------ sessions
 
     private Behavior<TenantServerProtocol.Command> onConnect(TenantServerProtocol.Connect command) {
-        if (drainer.refusesConnections()) {
-            ClientSessions.refuse(
-                    command.request(),
-                    "57P01",
-                    "server is not accepting clients, try another node");
-            return this;
-        }
         sessions.take(command.request());
         return this;
     }

@@ -322,12 +322,14 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         gone(failed.getRef().path().name())
                 .ifPresent(entry ->
                         pause(entry.tenant.id(), restarts.afterFailure(entry.tenant.id())));
+        settle();
         return this;
     }
 
     private Behavior<Command> onTerminated(Terminated terminated) {
         gone(terminated.getRef().path().name());
         reconcile();
+        settle();
         return this;
     }
 
