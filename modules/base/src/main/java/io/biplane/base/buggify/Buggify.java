@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -29,6 +30,8 @@ public final class Buggify {
 
     private final EnumMap<BuggifyPoint, Long> fired = new EnumMap<>(BuggifyPoint.class);
 
+    private final Consumer<BuggifyPoint> listener;
+
     private boolean isCalm;
 
     /**
@@ -37,8 +40,13 @@ public final class Buggify {
      * @param points those that are active
      * @param streams the run's streams by name; {@code buggify.}, then the point's word, is asked
      *     for
+     * @param listener told of each firing, by the code that passes the point
      */
-    public Buggify(Set<BuggifyPoint> points, Function<String, SimRandom> streams) {
+    public Buggify(
+            Set<BuggifyPoint> points,
+            Function<String, SimRandom> streams,
+            Consumer<BuggifyPoint> listener) {
+        this.listener = listener;
         points.forEach(point -> {
             active.put(point, streams.apply("buggify." + point.word()));
             fired.put(point, 0L);
@@ -60,6 +68,7 @@ public final class Buggify {
             return false;
         }
         fired.merge(point, 1L, Long::sum);
+        listener.accept(point);
         return true;
     }
 

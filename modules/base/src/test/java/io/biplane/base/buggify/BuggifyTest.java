@@ -16,7 +16,7 @@ final class BuggifyTest {
     private static final int PASSINGS = 10_000;
 
     private static Buggify run(Set<BuggifyPoint> active) {
-        return new Buggify(active, name -> new SimRandom(7, name));
+        return new Buggify(active, name -> new SimRandom(7, name), point -> {});
     }
 
     private static List<Boolean> pass(Buggify run, BuggifyPoint... points) {

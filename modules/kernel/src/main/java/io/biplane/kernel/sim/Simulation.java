@@ -55,6 +55,7 @@ public final class Simulation implements AutoCloseable {
 
     private final List<Runnable> afterEvent = new ArrayList<>();
     private final Buggify buggify;
+    private final List<BuggifyFiring> firings = new ArrayList<>();
 
     Simulation(SimulationBuilder builder) {
         this.seed = builder.seed();
@@ -70,7 +71,13 @@ public final class Simulation implements AutoCloseable {
                 new Network(loop, streams, builder.codecs(), this::actor, builder.isWireChecking());
         this.inbox = new Inbox(loop);
         this.egress = new Egress(loop);
-        this.buggify = new Buggify(builder.buggified(), streams::stream);
+        this.buggify = new Buggify(builder.buggified(), streams::stream, this::fired);
+    }
+
+    private void fired(BuggifyPoint point) {
+        if (point.isDisruptive() && loop.running() instanceof SimProcess process) {
+            firings.add(new BuggifyFiring(process.taskNowNanos(), process.hostName(), point));
+        }
     }
 
     static {
@@ -335,6 +342,11 @@ public final class Simulation implements AutoCloseable {
     /** How often each active point has fired; see {@link SimulationBuilder#buggify}. */
     public Map<BuggifyPoint, Long> buggified() {
         return buggify.fired();
+    }
+
+    /** The firings of {@linkplain BuggifyPoint#isDisruptive disruptive} points so far. */
+    public List<BuggifyFiring> disruptiveFirings() {
+        return List.copyOf(firings);
     }
 
     /** The recorded draws; empty unless the simulation was built to record. */

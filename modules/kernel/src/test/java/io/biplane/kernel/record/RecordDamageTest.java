@@ -146,7 +146,9 @@ class RecordDamageTest {
     @Test
     void when_aRunRewritesEarly_then_theFileStaysTinyAndLosesNothing() {
         Buggify points = new Buggify(
-                EnumSet.of(BuggifyPoint.RECORDS_REWRITTEN_EARLY), name -> new SimRandom(1, name));
+                EnumSet.of(BuggifyPoint.RECORDS_REWRITTEN_EARLY),
+                name -> new SimRandom(1, name),
+                point -> {});
         write("b", "kept");
         points.within(() -> {
             for (int i = 0; i < 100; i++) {

@@ -1,5 +1,6 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
@@ -29,6 +30,9 @@ final class LeaseReasons {
      * record lives 6 s and is renewed every 3 s (docs/reference/operations.md §1).
      */
     private static final long BEFORE_EXPIRY_NANOS = 10_000_000_000L;
+
+    /** The renewal that would have kept a lease is due within so long before its end. */
+    private static final long DUE_NANOS = BEFORE_EXPIRY_NANOS / 2;
 
     /** Whose holder takes the nodes' heartbeats. */
     private static final String LIVENESS = "system.liveness";
@@ -218,14 +222,15 @@ final class LeaseReasons {
         boolean isCut =
                 !isAlone && isMost(voters, node -> out.contains(node) || cutOff.contains(node))
                         || gap.kind().equals("epoch") && cutOff.contains(judge(gap));
-        boolean isGrave = hindered.filter(found -> found.touches(at - RENEWAL_NANOS, at))
-                .filter(found -> Math.min(troubles.delayNanos(found), found.nanosWithin(0, at))
-                        >= RENEWAL_NANOS)
-                .isPresent();
+        boolean isGrave = hindered.filter(found -> isGrave(found, at)).isPresent();
         if (isGrave || hindered.isPresent() && !isCut && !isAlone) {
             Trouble found = hindered.get();
             Cause why = new Cause(found.kind(), found.fromNanos(), "it " + found.since());
             return troubles.withStep(because(what, why), holder);
+        }
+        Optional<Cause> late = renewedLate(gap);
+        if (late.isPresent()) {
+            return List.of(because(what, late.get()));
         }
         if (isCut || lost.isPresent() && !isAlone) {
             return troubles.withStep(because(what, whyLost(gap, lost.get())), holder, lost.get());
@@ -243,6 +248,37 @@ final class LeaseReasons {
             chain = Chains.inTurn(chain, own.subList(1, own.size()));
         }
         return chain;
+    }
+
+    /**
+     * The holder has put its renewals off, as buggify lets it. That happens often and seldom ends a
+     * lease, so any fault of the time is the better reason.
+     */
+    private Optional<Cause> renewedLate(LeaseGap gap) {
+        long at = gap.fromNanos();
+        if (gap.kind().equals("expiration") || troubles.hasFault(at - BEFORE_EXPIRY_NANOS, at)) {
+            return Optional.empty();
+        }
+        BuggifyPoint point = gap.kind().equals("epoch")
+                ? BuggifyPoint.LIVENESS_BEAT_SKIPPED
+                : BuggifyPoint.SUPPORT_ASKED_LATE;
+        List<Long> fired = troubles.facts().fired(point, gap.holder(), at - DUE_NANOS, at);
+        return fired.stream()
+                .findFirst()
+                .map(first -> new Cause(
+                        Kind.LEASE,
+                        first,
+                        "buggify's " + point.word() + " fired there "
+                                + (fired.size() == 1
+                                        ? "at " + Troubles.seconds(first)
+                                        : fired.size() + " times from " + Troubles.seconds(first)
+                                                + " on")));
+    }
+
+    /** Whether it lasts until about then, and is enough to keep a renewal from being made. */
+    private boolean isGrave(Trouble found, long at) {
+        return found.touches(at - RENEWAL_NANOS, at)
+                && Math.min(troubles.delayNanos(found), found.nanosWithin(0, at)) >= RENEWAL_NANOS;
     }
 
     private static boolean isMost(List<String> nodes, Predicate<String> isMeant) {
@@ -272,8 +308,8 @@ final class LeaseReasons {
     }
 
     /**
-     * Nodes other than the holder whose processes were down or stood still when its lease ended,
-     * the first to go first.
+     * Nodes other than the holder whose processes were down, or which or whose disks stood still,
+     * when its lease ended, the first to go first.
      */
     private List<Trouble> othersOut(LeaseGap gap) {
         long at = gap.fromNanos();
@@ -284,6 +320,8 @@ final class LeaseReasons {
                         .or(() -> troubles.facts()
                                 .condition(node, at, at, Kind.PAUSE)
                                 .filter(pause -> at - pause.fromNanos() >= RENEWAL_NANOS))
+                        .or(() -> troubles.hindrance(node, at, at)
+                                .filter(found -> found.kind() == Kind.DISK && isGrave(found, at)))
                         .ifPresent(out::add);
             }
         }
@@ -320,6 +358,7 @@ final class LeaseReasons {
         return troubles
                 .losses(holder, gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos())
                 .stream()
+                .filter(lost -> troubles.mayMatterAt(lost, gap.fromNanos() - RENEWAL_NANOS))
                 .max(Comparator.comparing(
                                 (Losses.Stretch lost) -> troubles.isCutAt(lost, gap.fromNanos()))
                         .thenComparing(

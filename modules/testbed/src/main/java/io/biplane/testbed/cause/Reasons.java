@@ -9,6 +9,7 @@ import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.OperationPath.Holder;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
+import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -330,27 +331,56 @@ public final class Reasons {
         return chain;
     }
 
-    private static List<Cause> onItsWay(Step step) {
-        return one(step, Kind.LEASE, "the lease of " + step.about() + " was on its way");
+    /** Or nobody had it, for a part of the wait that is worth telling. */
+    private List<Cause> onItsWay(Step step) {
+        return leases.longestGap(List.of(step.about()), step.fromNanos(), step.untilNanos())
+                .filter(gap ->
+                        gap.nanosWithin(step.fromNanos(), step.untilNanos()) >= TOLD_NANOS_MIN)
+                .map(leases::of)
+                .orElseGet(() ->
+                        one(step, Kind.LEASE, "the lease of " + step.about() + " was on its way"));
     }
 
     /** Replicas are asked in vain for as long as the one that may serve does not answer. */
     private List<Cause> refused(Step step) {
-        Optional<String> before = troubles.holder(Lane.Kind.LEASE, step.about(), step.fromNanos());
-        Optional<String> after =
-                troubles.holder(Lane.Kind.LEASE, step.about(), step.untilNanos() - 1);
-        if (before.isEmpty() || !before.equals(after)) {
-            return onItsWay(step);
+        return troubles.segment(Lane.Kind.LEASE, step.about(), step.fromNanos())
+                .flatMap(lease -> untrusted(step, lease).or(() -> unheard(step, lease)))
+                .orElseGet(() -> onItsWay(step));
+    }
+
+    /** A holder that keeps its lease all the time, or loses it while it is cut off. */
+    private Optional<List<Cause>> unheard(Step step, Lane.Segment lease) {
+        String holder = lease.value();
+        Optional<Losses.Stretch> lost = troubles.loss(holder, step.fromNanos(), step.untilNanos());
+        boolean keepsIt = troubles.holder(Lane.Kind.LEASE, step.about(), step.untilNanos() - 1)
+                .equals(Optional.of(holder));
+        if (!keepsIt && lost.filter(troubles::isCut).isEmpty()) {
+            return Optional.empty();
         }
-        String holder = before.get();
         List<Cause> chain = new ArrayList<>(one(
                 step,
                 Kind.NETWORK,
                 holder + ", which held the lease of " + step.about()
                         + ", did not answer, and others refused the requests"));
-        troubles.loss(holder, step.fromNanos(), step.untilNanos())
-                .ifPresent(lost -> chain.addAll(machines.lostBetween(lost, holder)));
-        return chain;
+        lost.ifPresent(stretch -> chain.addAll(machines.lostBetween(stretch, holder)));
+        return Optional.of(chain);
+    }
+
+    /** A holder whose clock is too far off answers, and is not believed; or it believes nobody. */
+    private Optional<List<Cause>> untrusted(Step step, Lane.Segment lease) {
+        String holder = lease.value();
+        long from = step.fromNanos();
+        long until = Math.min(step.untilNanos(), lease.untilNanos());
+        return troubles.clockStep(holder, from, until)
+                .filter(since -> troubles.facts().hasClockRefusal(holder, from, until))
+                .map(since -> troubles.withStep(
+                        new Cause(
+                                Kind.CLOCK,
+                                since,
+                                "the clock of " + holder + ", which held the lease of "
+                                        + step.about()
+                                        + ", was so wrong that messages were refused for their timestamps"),
+                        holder));
     }
 
     /** A leaseholder that does not lead hands its writes to who does. */

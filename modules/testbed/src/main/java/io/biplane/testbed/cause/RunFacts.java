@@ -1,6 +1,9 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.kernel.sim.BuggifyFiring;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kv.change.KvChange;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -27,10 +30,14 @@ public final class RunFacts {
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
     /** When machines got an empty disk. */
     private final Map<String, TreeSet<Long>> wipes = new TreeMap<>();
+    /** When machines refused a timestamp, or had one refused. */
+    private final Map<String, TreeSet<Long>> refusals = new TreeMap<>();
     /** By machine and topic, and for SQL servers their virtual cluster. */
     private final TreeMap<String, Trouble> open = new TreeMap<>();
 
     private final List<Told> told = new ArrayList<>();
+    /** Since the run's zero. */
+    private final List<BuggifyFiring> firings = new ArrayList<>();
 
     private final Map<String, String> addresses;
     private final List<Marked> marks = new ArrayList<>();
@@ -72,11 +79,31 @@ public final class RunFacts {
                     SimClusters.beside(host, marked.virtualCluster()),
                     marked.node(),
                     marked.isUp()));
+        } else if (change instanceof KvChange.TimestampRefused refused) {
+            for (String end : List.of(host, SimClusters.beside(host, refused.from()))) {
+                refusals.computeIfAbsent(end, first -> new TreeSet<>()).add(atNanos);
+            }
         } else if (change instanceof NodeChange.EndedOverClock) {
             endings.put(host, Kind.CLOCK);
         } else if (change instanceof NodeChange.EndedOverDisk) {
             endings.put(host, Kind.DISK);
         }
+    }
+
+    /** Takes what has fired in a run whose zero is at that time of the simulation. */
+    public void buggified(List<BuggifyFiring> all, long zeroNanos) {
+        all.forEach(one ->
+                firings.add(new BuggifyFiring(one.atNanos() - zeroNanos, one.host(), one.point())));
+    }
+
+    /** When a point fired at a machine within a stretch, in order. */
+    List<Long> fired(BuggifyPoint point, String host, long from, long until) {
+        return firings.stream()
+                .filter(one -> one.point() == point && one.host().equals(host))
+                .map(BuggifyFiring::atNanos)
+                .filter(at -> from <= at && at <= until)
+                .sorted()
+                .toList();
     }
 
     private void onFault(long atNanos, String host, String fault) {
@@ -149,6 +176,12 @@ public final class RunFacts {
         return Optional.ofNullable(processEnds.get(host))
                 .map(ends -> ends.ceiling(fromNanos))
                 .filter(at -> at < untilNanos);
+    }
+
+    /** Whether a machine refused a timestamp within a stretch, or had one refused. */
+    boolean hasClockRefusal(String host, long from, long until) {
+        Long first = refusals.getOrDefault(host, new TreeSet<>()).ceiling(from);
+        return first != null && first <= until;
     }
 
     /** Over what a machine's process ended itself at an instant, if it did: its clock or disk. */

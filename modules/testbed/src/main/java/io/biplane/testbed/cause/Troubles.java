@@ -275,6 +275,18 @@ public record Troubles(
         return Comparator.comparing(this::isCut).thenComparingLong(Losses.Stretch::count);
     }
 
+    /** Whether a fault of the timeline was in force at some time of a stretch. */
+    boolean hasFault(long from, long until) {
+        return steps.stream()
+                .anyMatch(step ->
+                        step.action().isFault() && FaultWindows.isInForce(step, from, until));
+    }
+
+    /** What a network loses now and then is of no consequence once TCP has sent it again. */
+    boolean mayMatterAt(Losses.Stretch lost, long at) {
+        return timeline().stepOf(lost).isPresent() || timeline().sentAgainAtNanos(lost) >= at;
+    }
+
     /** Whether a step let nothing pass there. */
     boolean isCut(Losses.Stretch lost) {
         return cut(lost).isPresent();

@@ -22,6 +22,10 @@ import java.util.function.Consumer;
 final class ClusterObserver {
     private final TreeMap<RangeId, NodeId> leaseholders = new TreeMap<>();
     private final TreeMap<RangeId, NodeId> leaders = new TreeMap<>();
+    /** The highest that were told of: a node that was away may tell of what is long another's. */
+    private final TreeMap<RangeId, Long> sequences = new TreeMap<>();
+
+    private final TreeMap<RangeId, Long> terms = new TreeMap<>();
     /** By machine. */
     private final TreeMap<String, NodeView> nodes = new TreeMap<>();
     /** Which node's process runs on a machine, or ran there last. */
@@ -137,11 +141,16 @@ final class ClusterObserver {
 
     private void onRangeChange(NodeId node, KvServerChange change) {
         if (change instanceof KvServerChange.LeaderElected elected) {
-            leaders.put(elected.range(), node);
+            if (terms.merge(elected.range(), elected.term(), Math::max) == elected.term()) {
+                leaders.put(elected.range(), node);
+            }
         } else if (change instanceof KvServerChange.LeaderSteppedDown ended) {
             leaders.remove(ended.range(), node);
         } else if (change instanceof KvServerChange.LeaseAcquired acquired) {
-            leaseholders.put(acquired.range(), node);
+            if (sequences.merge(acquired.range(), acquired.sequence(), Math::max)
+                    == acquired.sequence()) {
+                leaseholders.put(acquired.range(), node);
+            }
         } else if (change instanceof KvServerChange.LeaseExpired expired) {
             leaseholders.remove(expired.range(), node);
         } else if (change instanceof KvServerChange.NodeStateChanged changed) {

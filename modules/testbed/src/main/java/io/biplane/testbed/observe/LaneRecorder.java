@@ -14,6 +14,8 @@ import java.util.TreeMap;
 final class LaneRecorder {
     private final Lane.Kind kind;
     private final Map<String, Track> tracks = new TreeMap<>();
+    /** The highest term or sequence with which each subject was had. */
+    private final Map<String, Long> newest = new TreeMap<>();
 
     LaneRecorder(Lane.Kind kind) {
         this.kind = kind;
@@ -30,6 +32,14 @@ final class LaneRecorder {
         track.value = value;
         track.detail = detail;
         track.sinceNanos = atNanos;
+    }
+
+    /**
+     * Whether nobody has had it with a higher term or sequence. A node that was away may learn that
+     * it got something which has long been another's.
+     */
+    boolean isNewest(String subject, long ordinal) {
+        return newest.merge(subject, ordinal, Math::max) == ordinal;
     }
 
     /** Whether {@code value} has it now. */

@@ -26,8 +26,10 @@ final class LeaseLanes {
     void acquired(KvServerChange.LeaseAcquired acquired, String host, long atNanos) {
         String kind = acquired.leaseKind().name().toLowerCase(Locale.ROOT);
         String range = SimClusters.beside(host, acquired.range());
-        lanes.begin(range, host, kind, atNanos);
-        holdings.put(range, new Holding(acquired.range(), host, kind));
+        if (lanes.isNewest(range, acquired.sequence())) {
+            lanes.begin(range, host, kind, atNanos);
+            holdings.put(range, new Holding(acquired.range(), host, kind));
+        }
     }
 
     /** The lease of a host is over: handed on, or about to be taken by the one who tells it. */

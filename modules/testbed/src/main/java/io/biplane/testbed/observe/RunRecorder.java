@@ -314,8 +314,10 @@ public final class RunRecorder implements TraceListener {
         } else if (change instanceof KvServerChange.LeaseExpired expired) {
             leases.over(expired.range(), host, at);
         } else if (change instanceof KvServerChange.LeaderElected elected) {
-            leaders.begin(
-                    SimClusters.beside(host, elected.range()), host, "term " + elected.term(), at);
+            String range = SimClusters.beside(host, elected.range());
+            if (leaders.isNewest(range, elected.term())) {
+                leaders.begin(range, host, "term " + elected.term(), at);
+            }
         } else if (change instanceof KvServerChange.LeaderSteppedDown ended) {
             leaders.end(SimClusters.beside(host, ended.range()), host, at);
         } else if (change instanceof KvServerChange.NodeStateChanged shown) {

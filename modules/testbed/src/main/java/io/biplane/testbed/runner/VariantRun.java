@@ -52,7 +52,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** One variant of a scenario, from an empty world to its result. */
 final class VariantRun implements AutoCloseable {
@@ -105,7 +104,7 @@ final class VariantRun implements AutoCloseable {
         this.world = new World(plan, new PathListener(paths, observer));
         this.loads = world.loads();
         this.stop = new Stop(scenario.variant(), simulation());
-        this.facts = new RunFacts(addresses());
+        this.facts = new RunFacts(world.addresses());
         this.recorder = new RunRecorder(
                 world.clusters().all().stream().map(SimCluster::name).toList(),
                 scenario.environment().disk().sync().toString(),
@@ -128,16 +127,6 @@ final class VariantRun implements AutoCloseable {
                 ? messagesOf(request.messagesOf())
                 : MessageRecorder.idle(simulation().trace());
         simulation().trace().onStateChange(recorder);
-    }
-
-    /** What the clients of each load ask the load balancer for, by load. */
-    private TreeMap<String, String> addresses() {
-        TreeMap<String, String> addresses = new TreeMap<>();
-        scenario.loads().forEach(load -> {
-            SimCluster cluster = world.clusters().of(load.virtualCluster());
-            addresses.put(load.name(), cluster.fullName(world.addressOf(load.virtualCluster())));
-        });
-        return addresses;
     }
 
     private void place(
@@ -258,6 +247,7 @@ final class VariantRun implements AutoCloseable {
         boolean interrupted = driven.isCutShort;
         List<Lane> lanes = recording.isKept() ? recorder.lanes(targets::nameOf, ended) : List.of();
         MessageLog kept = messages.log(targets::nameOf, ended);
+        facts.buggified(simulation().disruptiveFirings(), zero);
         Reasons reasons = new Reasons(
                 new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
         timeline.end();

@@ -9,6 +9,7 @@ import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
 import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ProcessSpec;
@@ -219,6 +220,16 @@ final class World {
         return clusters.of(virtualCluster).config().virtualized()
                 ? clusters.within(virtualCluster)
                 : "system";
+    }
+
+    /** What the clients of each load ask the load balancer for, by load. */
+    TreeMap<String, String> addresses() {
+        TreeMap<String, String> addresses = new TreeMap<>();
+        for (LoadSpec load : scenario.loads()) {
+            SimCluster cluster = clusters.of(load.virtualCluster());
+            addresses.put(load.name(), cluster.fullName(addressOf(load.virtualCluster())));
+        }
+        return addresses;
     }
 
     private void setClocksAndDisks() {
