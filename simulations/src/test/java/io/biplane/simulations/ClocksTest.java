@@ -3,6 +3,7 @@ package io.biplane.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Load;
@@ -32,7 +33,9 @@ class ClocksTest {
         return Duration.of(micros, ChronoUnit.MICROS).minus(clock.now());
     }
 
+    /** Of three nodes a good one may end too: it agrees with no more than half of its peers. */
     @BiplaneTest(seeds = 2)
+    @Nodes(5)
     void a_node_with_a_clock_beyond_the_limit_ends_itself(
             Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.inject("clock_jump: { node: n3, by: 2s }");
@@ -41,6 +44,7 @@ class ClocksTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(5)
     void a_node_whose_clock_runs_away_ends_itself(Cluster cluster, Chaos chaos, SimClock clock) {
         chaos.inject("clock_skew: { node: n3, drift: 300000ppm }");
         clock.run("1s");

@@ -94,13 +94,24 @@ final class FailoverTest {
     @Test
     void a_second_election_is_told() {
         Session session = new Session();
-        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "20"))
+        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "85"))
                 .isZero();
         assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
         assertThat(session.run(
                         "failover", "--failures", "1", "--only", "zone_loss", "--seed", "56"))
                 .isZero();
         assertThat(session.out()).contains("zone loss: Some ranges needed a second election");
+    }
+
+    /** With this seed the node has no expiration lease. */
+    @Test
+    void a_cell_without_a_lease_says_so() {
+        Session session = new Session();
+        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "16"))
+                .isOne();
+        assertThat(session.out())
+                .contains("expiration lease: nothing was measured")
+                .doesNotContain("nothing explains it");
     }
 
     /** With this seed the node has the empty range before the first virtual cluster's. */

@@ -32,7 +32,7 @@ final class FailoverTable {
         rows.add(cell);
         rows.note(PEAKS);
         if (takeovers.isEmpty()) {
-            rows.unexplained(cell, Moment.TAKEN.words());
+            rows.unmeasured(cell);
         }
         for (Takeover takeover : takeovers) {
             for (Moment moment : Moment.values()) {

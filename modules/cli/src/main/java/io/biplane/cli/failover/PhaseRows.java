@@ -61,6 +61,14 @@ final class PhaseRows {
                 + " is outside the published times, and nothing explains it.");
     }
 
+    /** Notes that a cell shows nothing, which is no agreement with what is published. */
+    void unmeasured(Cell cell) {
+        isExplained = false;
+        note(
+                cell.event() + ", " + cell.condition()
+                        + ": nothing was measured, as the node had no such lease when it failed; give it more --failures.");
+    }
+
     /** Whether everything is as published, or known to differ. */
     boolean isExplained() {
         return isExplained;
