@@ -305,7 +305,7 @@ final class SwarmRunner {
                 isMoving ? Optional.of(environment.err()) : Optional.empty());
     }
 
-    /** What the files say, whole: no seed has left anything out. */
+    /** What the files say, with all steps; without what no seed is judged by. */
     private List<Swarm.File> headers(List<ScenarioFile> files, SeedList seeds)
             throws InvalidScenario {
         List<Swarm.File> headers = new ArrayList<>();

@@ -221,7 +221,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
      * {@code replica_raft_quiesce.go}.
      */
     private boolean mayQuiesce() {
-        return proposer.isIdle() && requests.isIdle() && changer.isIdle() && leasing.needsNoCare();
+        return proposer.isIdle() && requests.isIdle() && changer.isIdle() && leasing.letsQuiesce();
     }
 
     void lookAgain() {

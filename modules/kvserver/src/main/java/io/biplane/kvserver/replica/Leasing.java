@@ -75,7 +75,7 @@ final class Leasing {
     }
 
     /** Whether this node may serve, under a lease that is neither to be renewed nor replaced. */
-    boolean needsNoCare() {
+    boolean letsQuiesce() {
         return maySatisfy()
                 && lease().orElseThrow().kind() != LeaseKind.EXPIRATION
                 && lease().orElseThrow().kind() == wanted();
