@@ -16,8 +16,15 @@ final class Attempts {
      * One message to a replica.
      *
      * @param target the node asked
+     * @param mayProxy whether that node may pass it on to the leaseholder
      */
-    record Attempt(long id, long partialId, RangeId range, NodeId target, long sentAtNanos) {}
+    record Attempt(
+            long id,
+            long partialId,
+            RangeId range,
+            NodeId target,
+            long sentAtNanos,
+            boolean mayProxy) {}
 
     private final TreeMap<Long, Attempt> open = new TreeMap<>();
     private final TreeMap<Long, Attempt> givenUp = new TreeMap<>();

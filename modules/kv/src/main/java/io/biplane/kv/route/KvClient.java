@@ -22,6 +22,7 @@ import io.biplane.kv.change.Asked;
 import io.biplane.kv.change.KvStage;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.server.KvServerProtocol;
+import io.biplane.settings.registry.LiveSettings;
 
 import java.time.Duration;
 import java.util.List;
@@ -139,6 +140,14 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     node -> setup.nodes().isConnected(node, services.transport()));
             return new KvClient(context, timers, setup, kvServer, core, services);
         }));
+    }
+
+    /**
+     * For how long a client repeats a batch at most, in nanoseconds; decades if it never gives up.
+     * Twice that is no overflow.
+     */
+    public static long patienceNanos(LiveSettings settings) {
+        return RouterCore.patienceNanos(settings);
     }
 
     @Override

@@ -179,10 +179,14 @@ final class PartialBatch {
         }
     }
 
-    /** An attempt ended, and what came of it is unknown. */
-    void lost() {
-        if (batch.writes() && doubt == Doubt.NONE) {
-            doubt = Doubt.PAST;
+    /**
+     * An attempt ended, and what came of it is unknown.
+     *
+     * @param mayBeElsewhere whether it may have been passed on to a node that still has it
+     */
+    void lost(boolean mayBeElsewhere) {
+        if (batch.writes() && doubt != Doubt.PENDING) {
+            doubt = mayBeElsewhere ? Doubt.PENDING : Doubt.PAST;
         }
     }
 

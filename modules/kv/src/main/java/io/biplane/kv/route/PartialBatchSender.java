@@ -158,9 +158,9 @@ final class PartialBatchSender {
         peers.asking(target, nowNanos);
         breakers.asking(partial.range(), target, nowNanos);
         long attemptId = nextId++;
-        attempts.add(new Attempts.Attempt(
-                attemptId, partial.id, partial.range().id(), target, nowNanos));
         boolean mayProxy = needsProxy(partial);
+        attempts.add(new Attempts.Attempt(
+                attemptId, partial.id, partial.range().id(), target, nowNanos, mayProxy));
         if (mayProxy) {
             partial.askingToProxy(target);
         }
@@ -228,7 +228,7 @@ final class PartialBatchSender {
         }
         if (reply instanceof BatchReply.Ambiguous) {
             // The leaseholder cannot tell; the next one can, by the batch's id.
-            partial.lost();
+            partial.lost(attempt.mayProxy());
             if (inTime) {
                 askNext(partial, nowNanos);
             }
@@ -237,6 +237,8 @@ final class PartialBatchSender {
         if (reply instanceof BatchReply.Ok) {
             cache.learnLeaseholder(
                     partial.range(), Optional.of(answer.leaseholder().orElse(attempt.target())));
+        } else if (partial.batch.writes() && !inTime) {
+            return Optional.empty(); // it says nothing of the attempts that came after it
         }
         if (reply instanceof BatchReply.ClockUntrusted) {
             // If it is that node's clock that is off, its lease will be somebody else's.
@@ -416,7 +418,7 @@ final class PartialBatchSender {
         for (Attempts.Attempt attempt : attempts.to(node)) {
             attempts.answered(attempt.id());
             PartialBatch partial = partials.get(attempt.partialId());
-            partial.lost();
+            partial.lost(attempt.mayProxy());
             askNext(partial, nowNanos);
         }
     }

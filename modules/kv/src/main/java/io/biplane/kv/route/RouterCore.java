@@ -19,6 +19,7 @@ import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 
@@ -133,7 +134,11 @@ final class RouterCore {
     }
 
     private long patienceNanos() {
-        long nanos = setup.pace().settings().value(PATIENCE).toNanos();
+        return patienceNanos(setup.pace().settings());
+    }
+
+    static long patienceNanos(LiveSettings settings) {
+        long nanos = settings.value(PATIENCE).toNanos();
         return nanos == 0 ? FOREVER_NANOS : nanos;
     }
 

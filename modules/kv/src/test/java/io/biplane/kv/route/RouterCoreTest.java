@@ -12,6 +12,8 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Optional;
@@ -211,6 +213,52 @@ class RouterCoreTest {
         assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(2));
         router.answer(first, DONE);
         assertThat(router.finished(1)).isEqualTo(DONE);
+    }
+
+    /** Seen to fail: the caller was told that nothing was done. */
+    @Test
+    void when_a_late_refusal_comes_while_the_write_is_elsewhere_then_that_one_is_waited_for() {
+        router.learn(TABLE);
+        router.send(1, PUT);
+        RouterOutput.Route first = router.onlyRoute();
+        router.disconnected(1);
+        router.answer(first, new BatchReply.Unavailable("store full"));
+        router.answer(router.onlyRoute(), DONE);
+        assertThat(router.finished(1)).isEqualTo(DONE);
+    }
+
+    /** It was evaluated before the attempts whose outcome nobody knows. Seen to fail. */
+    @Test
+    void when_a_late_refusal_comes_in_a_pause_then_the_write_is_sent_again() {
+        router.learn(TABLE);
+        router.send(1, PUT);
+        RouterOutput.Route first = router.onlyRoute();
+        router.disconnected(1);
+        router.answer(router.onlyRoute(), new BatchReply.Ambiguous("nobody here saw it applied"));
+        router.answer(router.onlyRoute(), notLeaseHolder(Optional.empty()));
+        router.answer(first, new BatchReply.ConditionFailed(KEY, Optional.empty()));
+        assertThat(router.isFinished(1)).isFalse();
+        router.runToDeadline();
+        router.answer(router.onlyRouteTo(TABLE), DONE);
+        assertThat(router.finished(1)).isEqualTo(DONE);
+    }
+
+    /** The leaseholder may live, and evaluate what it was passed at any time. Seen to fail. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void when_a_proxy_loses_a_write_and_it_fails_later_then_it_is_ambiguous(boolean dies) {
+        router.learnWithLeaseholder(TABLE, 2);
+        router.cutOff(2);
+        router.send(1, PUT);
+        RouterOutput.Route proxied = router.onlyRoute();
+        assertThat(proxied.mayProxy()).isTrue();
+        if (dies) {
+            router.peerLost(proxied.target().value());
+        } else {
+            router.answer(proxied, new BatchReply.Ambiguous("the connection with n2 broke"));
+        }
+        router.answer(router.onlyRoute(), new BatchReply.ConditionFailed(KEY, Optional.empty()));
+        assertThat(router.finished(1)).isInstanceOf(BatchReply.Ambiguous.class);
     }
 
     @Test

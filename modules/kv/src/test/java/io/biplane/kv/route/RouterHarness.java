@@ -55,6 +55,7 @@ final class RouterHarness {
     private final TreeMap<Long, BatchReply> finished = new TreeMap<>();
     private final TreeMap<Long, List<KvClient.Place>> located = new TreeMap<>();
     private final List<String> changes = new ArrayList<>();
+    private final List<NodeId> cutOff = new ArrayList<>();
 
     RouterHarness() {
         NodeId self = new NodeId(1);
@@ -71,7 +72,8 @@ final class RouterHarness {
                 META,
                 KvClientSetup.Pace.ofSystem(KvConfig.defaults(), settings),
                 KvClientSetup.selfFirst(self));
-        core = new RouterCore(setup, clock, new SimRandom(1, "router"), node -> true);
+        core = new RouterCore(
+                setup, clock, new SimRandom(1, "router"), node -> !cutOff.contains(node));
     }
 
     private static NodeDescriptor descriptor(int node, String address, long startedAtNanos) {
@@ -155,6 +157,12 @@ final class RouterHarness {
     void disconnected(int node) {
         core.onPeerLost(new NodeId(node), true, nowNanos);
         drain();
+    }
+
+    /** The connection has ended, and no other comes about. */
+    void cutOff(int node) {
+        cutOff.add(new NodeId(node));
+        disconnected(node);
     }
 
     void passSeconds(long seconds) {
