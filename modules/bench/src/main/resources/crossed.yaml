@@ -48,4 +48,4 @@ horizon: 55s
 budget: { safety_only: true }
 
 expect:
-  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(kv), linearizable(kv), span_counts(kv), rows_consistent(indexed), serializable(lists)]
+  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(kv), linearizable(kv), span_counts(kv), rows_consistent(indexed), serializable(lists), linearizable(lists)]

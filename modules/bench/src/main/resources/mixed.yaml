@@ -35,4 +35,4 @@ horizon: 45s
 budget: { safety_only: true }
 
 expect:
-  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(hot), linearizable(hot), span_counts(hot), no_lost_writes(cold), serializable(lists)]
+  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(hot), linearizable(hot), span_counts(hot), no_lost_writes(cold), serializable(lists), linearizable(lists)]

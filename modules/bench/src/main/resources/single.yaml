@@ -36,4 +36,4 @@ horizon: 45s
 budget: { safety_only: true }
 
 expect:
-  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(kv), linearizable(kv), span_counts(kv), serializable(lists)]
+  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, effective_settings, no_lost_writes(kv), linearizable(kv), span_counts(kv), serializable(lists), linearizable(lists)]

@@ -28,8 +28,7 @@ public sealed interface Outgoing {
     /**
      * Tells a replica that spoke up though it left the range that it is gone.
      *
-     * @param nextReplicaId all replica ids below are settled: those not in the descriptor are gone
-     *     for ever
+     * @param replicaId the one that spoke; the range may have given its node another since
      */
-    record TooOld(NodeId to, long nextReplicaId) implements Outgoing {}
+    record TooOld(NodeId to, long replicaId) implements Outgoing {}
 }

@@ -12,6 +12,7 @@ import io.biplane.storage.engine.Engine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Evaluates batches of one range against the engine. Owned by the range's replica, used only while
@@ -33,7 +34,7 @@ public final class BatchEvaluator {
     public BatchEvaluator(
             Engine engine,
             RangeId range,
-            long keepNanos,
+            LongSupplier keepNanos,
             Function<Timestamp, Optional<BatchReply>> refusal) {
         this.engine = engine;
         this.refusal = refusal;

@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Which write batches took effect in a range, with their answers, among the range's local records,
@@ -40,7 +41,7 @@ public final class ReplayRecords {
 
     private final Engine engine;
     private final Span records;
-    private final long keepNanos;
+    private final LongSupplier keepNanos;
 
     /**
      * The records in order of their times, nearly; kept by the leaseholder only, rebuilt from the
@@ -49,7 +50,7 @@ public final class ReplayRecords {
     private final ArrayDeque<Kept> oldestFirst = new ArrayDeque<>();
 
     /** The records of a range in {@code engine}, each kept for {@code keepNanos}. */
-    public ReplayRecords(Engine engine, RangeId range, long keepNanos) {
+    public ReplayRecords(Engine engine, RangeId range, LongSupplier keepNanos) {
         this.engine = engine;
         this.keepNanos = keepNanos;
         this.records = span(range);
@@ -82,7 +83,7 @@ public final class ReplayRecords {
     void note(TxnId txn, BatchReply.Ok reply, WriteBatch.Builder effect) {
         Key key = key(txn);
         effect.putLocal(key, bytes(reply));
-        long horizonNanos = reply.at().wallNanos() - keepNanos;
+        long horizonNanos = reply.at().wallNanos() - keepNanos.getAsLong();
         for (int i = 0; i < DROPPED_A_BATCH && !oldestFirst.isEmpty(); i++) {
             if (oldestFirst.peekFirst().atNanos() >= horizonNanos) {
                 break;

@@ -11,6 +11,7 @@ import io.biplane.storage.engine.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Commands of this replica on their way through the log. A command may be proposed again at any
@@ -135,26 +136,38 @@ public final class Proposals {
      * Another lease is in force: nothing proposed under a lower sequence can take effect any more.
      */
     public void onLease(long sequence) {
-        List<Pending> over = new ArrayList<>();
-        pending.values().removeIf(each -> {
-            boolean isOver = each.command().leaseSequence() < sequence;
-            if (isOver) {
-                over.add(each);
-            }
-            return isOver;
-        });
-        for (Pending each : over) {
-            each.waiter().onNoEffect(ApplyOutcome.WRONG_LEASE);
+        for (Waiter over : take(command -> command.leaseSequence() < sequence)) {
+            over.onNoEffect(ApplyOutcome.WRONG_LEASE);
         }
     }
 
-    /** Forgets everything; nobody can tell what becomes of it. */
+    /**
+     * A snapshot has replaced the range's state. Of what lies behind it nobody can tell whether it
+     * took effect, but it never will from now on. What lies ahead still may, so it stays, and keeps
+     * its latches. Source: CockroachDB {@code refreshProposalsLocked},
+     * {@code reasonSnapshotApplied}.
+     *
+     * @param leaseSequence of the lease in the snapshot
+     * @param leaseIndex the snapshot's applied lease index
+     */
+    public void onSnapshot(long leaseSequence, long leaseIndex) {
+        lastLeaseIndex = Math.max(lastLeaseIndex, leaseIndex);
+        // A change of the lease has no lease index, and no latch.
+        take(command -> command.leaseSequence() < leaseSequence
+                        || command.leaseIndex() <= leaseIndex)
+                .forEach(Waiter::onUnknown);
+    }
+
+    /** Forgets everything, though it may still take effect: for a replica that serves no more. */
     public void abandon() {
-        List<Pending> lost = new ArrayList<>(pending.values());
-        pending.clear();
-        for (Pending each : lost) {
-            each.waiter().onUnknown();
-        }
+        take(command -> true).forEach(Waiter::onUnknown);
+    }
+
+    /** Taken out before anybody is told: a waiter may propose. */
+    private List<Waiter> take(Predicate<ReplicatedCommand> isOver) {
+        List<Waiter> over = new ArrayList<>();
+        pending.values().removeIf(each -> isOver.test(each.command()) && over.add(each.waiter()));
+        return over;
     }
 
     /** All that is pending, in order of proposal: to be proposed to a new leader. */

@@ -82,7 +82,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         this.group = new RaftDriver(context, startUp.start(), log, this, later.group());
         this.appliedBefore = startUp.start().core().committedIndex();
         this.inheritedIndex = startUp.start().core().lastIndex();
-        this.leasing = new Leasing(context, group, startUp.formerLeaseSequence());
+        this.leasing = new Leasing(context, group, startUp);
         this.proposer = new Proposer(context, group);
         this.requests = new Requests(context, group, leasing, this, later.read());
         this.leaseMoves = new LeaseMoves(context, group, leasing, this::proposeLease);
@@ -268,9 +268,9 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         core().setPriority(isDraining ? Priority.RELUCTANT : Priority.NORMAL, context.nowNanos());
     }
 
-    void tooOld(long nextReplicaId) {
-        if (core().self().value() < nextReplicaId) {
-            leave(nextReplicaId);
+    void tooOld(long replicaId) {
+        if (core().self().value() == replicaId) {
+            leave(replicaId + 1);
         }
     }
 
@@ -454,7 +454,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     @Override
     public void onSnapshotApplied() {
         RangeState state = group.state().orElseThrow();
-        proposer.abandon();
+        leasing.onSnapshot();
+        proposer.onSnapshot(state);
         // Only its holder tells of a lease, and may learn of it in no other way.
         state.lease()
                 .filter(leaseMoves::isNewSequence)

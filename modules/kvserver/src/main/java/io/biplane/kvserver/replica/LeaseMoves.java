@@ -240,11 +240,30 @@ final class LeaseMoves {
                 .tell(new ReplicaNotice.TransferRefused(context.range(), to, reason));
     }
 
-    /** Hands the lease over though nobody wants it, when {@link BuggifyPoint#LEASE_MOVES} fires. */
+    /**
+     * Hands the lease over though nobody has asked: when {@link BuggifyPoint#LEASE_MOVES} fires,
+     * and to the leader when this replica is to leave. Raft lets such a one not be made leader, and
+     * only a leader with the lease finishes a change of members.
+     */
     void moveUnasked(Timestamp readSummary) {
-        if (leasing.holds() && Buggify.at(BuggifyPoint.LEASE_MOVES)) {
+        if (!leasing.holds()) {
+            return;
+        }
+        if (!group.core().isLeader() && isToLeave()) {
+            group.leaderNode()
+                    .filter(leader -> !isProposing && leasing.maySatisfy())
+                    .flatMap(leader ->
+                            leaseObstacle(leader).isEmpty() ? Optional.of(leader) : nextHolder())
+                    .ifPresent(node -> transfer(node, readSummary));
+        } else if (Buggify.at(BuggifyPoint.LEASE_MOVES)) {
             nextHolder().ifPresent(node -> transfer(node, readSummary));
         }
+    }
+
+    private boolean isToLeave() {
+        return Members.on(group.state().orElseThrow().descriptor(), context.self())
+                .filter(own -> own.type() == ReplicaDescriptor.Type.VOTER_OUTGOING)
+                .isPresent();
     }
 
     /** Who comes after this node in the descriptor and could be given the lease. */

@@ -26,6 +26,9 @@ import java.util.Optional;
 final class Leasing {
     private final ReplicaContext context;
     private final RaftDriver group;
+    private final StoreSupport support;
+    /** See {@link StartUp#loggedLeaseSequence}. */
+    private final long loggedSequence;
     /**
      * Leases of this node up to this sequence are given up; 0 if none is. Never falls. Not durable:
      * a new process gives up all that it finds.
@@ -43,9 +46,12 @@ final class Leasing {
      */
     private long lookAtNanos = Long.MAX_VALUE;
 
-    Leasing(ReplicaContext context, RaftDriver group, long givenUpSequence) {
+    Leasing(ReplicaContext context, RaftDriver group, StartUp startUp) {
+        long givenUpSequence = startUp.formerLeaseSequence();
         this.context = context;
         this.group = group;
+        this.support = startUp.support();
+        this.loggedSequence = startUp.loggedLeaseSequence();
         boolean keeps =
                 context.node().settings().plantedBug() == PlantedKvBug.KEEP_LEASE_OVER_RESTART;
         this.givenUpSequence = keeps ? 0 : givenUpSequence;
@@ -221,8 +227,7 @@ final class Leasing {
      */
     private Timestamp supportedUntil(RaftCore core, boolean isWatched, Timestamp now) {
         long nowNanos = context.nowNanos();
-        Timestamp until = StoreSupport.hybrid(
-                context,
+        Timestamp until = support.hybrid(
                 now,
                 isWatched
                         ? core.watchLeadSupportNanos(nowNanos)
@@ -270,6 +275,13 @@ final class Leasing {
         if (context.node().settings().plantedBug() != PlantedKvBug.KEEP_LEASE_OVER_RESTART) {
             givenUpSequence = Math.max(givenUpSequence, sequence);
         }
+    }
+
+    /** A snapshot was applied, and may have jumped over a lease of a former life. */
+    void onSnapshot() {
+        lease().map(Lease::sequence)
+                .filter(sequence -> sequence <= loggedSequence)
+                .ifPresent(this::giveUp);
     }
 
     /** The hand-over came to nothing; the lease stays given up, a new one must be taken. */

@@ -97,6 +97,11 @@ final class Proposer {
         proposals.overdue(nowNanos).forEach(this::submit);
     }
 
+    /** A snapshot was applied: what it may have jumped over is given up. */
+    void onSnapshot(RangeState state) {
+        proposals.onSnapshot(state.leaseSequence(), state.applied().leaseIndex());
+    }
+
     /** Nobody can tell any more what becomes of the commands on their way. */
     void abandon() {
         proposals.abandon();

@@ -157,7 +157,7 @@ final class RaftDriver {
         boolean hasLeft =
                 replicaId < descriptor.nextReplicaId() && !Members.contains(descriptor, replicaId);
         if (hasLeft) {
-            send(new Outgoing.TooOld(from, descriptor.nextReplicaId()));
+            send(new Outgoing.TooOld(from, replicaId));
         }
         return hasLeft;
     }
@@ -311,7 +311,7 @@ final class RaftDriver {
         Invariant.check(
                 writing.isPresent() && writing.get().number() == number,
                 "the log reports a write that is not under way");
-        boolean installed = writing.get().snapshot().isPresent();
+        boolean installed = isInstalling();
         reached(ReplicaStage.LOG_WRITTEN, writing.get().entries());
         writing = Optional.empty();
         core.persisted(number, nowNanos);
@@ -470,10 +470,13 @@ final class RaftDriver {
 
     /** The engine has synced an installed snapshot. */
     void onSnapshotSynced() {
-        Invariant.check(
-                writing.isPresent() && writing.get().snapshot().isPresent(),
-                "no snapshot is being installed");
+        Invariant.check(isInstalling(), "no snapshot is being installed");
         writeLog();
+    }
+
+    /** Whether {@link #state} is that of a snapshot which a power loss would take back. */
+    boolean isInstalling() {
+        return writing.isPresent() && writing.get().snapshot().isPresent();
     }
 
     // ---- compaction

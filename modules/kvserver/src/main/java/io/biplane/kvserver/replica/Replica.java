@@ -102,9 +102,9 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @TraceName("replica.member-check")
     public record MemberCheck(NodeId from, long replicaId) implements Command {}
 
-    /** The range says that this replica has left it. */
+    /** The range says that the replica {@code replicaId} has left it. */
     @TraceName("replica.too-old")
-    public record TooOld(long nextReplicaId) implements Command {}
+    public record TooOld(long replicaId) implements Command {}
 
     /** The range has given this node another replica. */
     @TraceName("replica.replaced")
@@ -233,7 +233,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 .onMessage(
                         MemberCheck.class,
                         m -> after(() -> replica.answerCheck(m.from(), m.replicaId())))
-                .onMessage(TooOld.class, m -> after(() -> replica.tooOld(m.nextReplicaId())))
+                .onMessage(TooOld.class, m -> after(() -> replica.tooOld(m.replicaId())))
                 .onMessage(Replaced.class, m -> after(() -> replica.replaced(m.replicaId())))
                 .onMessage(SetDraining.class, m -> after(() -> replica.setDraining(m.isDraining())))
                 .onMessage(SnapshotSynced.class, this::onSnapshotSynced)

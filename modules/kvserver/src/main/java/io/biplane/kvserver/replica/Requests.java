@@ -11,6 +11,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.Behind;
@@ -92,10 +93,14 @@ final class Requests {
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
         this.evaluator = new BatchEvaluator(
-                context.engine(),
-                context.range(),
+                context.engine(), context.range(), this::commitRecordNanos, this::untrusted);
+    }
+
+    /** A write that is repeated when its record is gone would take effect again. */
+    private long commitRecordNanos() {
+        return Math.max(
                 context.node().settings().config().replication().commitRecordNanos(),
-                this::untrusted);
+                2 * KvClient.patienceNanos(context.node().views().settings()));
     }
 
     /** This node's lease begins. */
@@ -143,7 +148,9 @@ final class Requests {
 
     private void admit(Parked request) {
         LeaseAdvice advice = leasing.advise();
-        if (advice instanceof LeaseAdvice.Serve serve) {
+        if (advice instanceof LeaseAdvice.Serve && group.isInstalling()) {
+            park(request); // the next process would not know that this lease was served under
+        } else if (advice instanceof LeaseAdvice.Serve serve) {
             if (serve.renewal().isPresent()) {
                 host.pursue(advice);
             }
@@ -206,7 +213,7 @@ final class Requests {
 
     private void evaluate(long ticket, Replica.Execute execute) {
         RangeState state = group.state().orElseThrow();
-        if (!leasing.maySatisfy()) {
+        if (!leasing.maySatisfy() || group.isInstalling()) {
             release(ticket);
             admit(new Parked(execute, context.nowNanos() + patienceNanos()));
             return;

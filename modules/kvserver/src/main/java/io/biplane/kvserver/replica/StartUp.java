@@ -2,11 +2,14 @@ package io.biplane.kvserver.replica;
 
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kv.api.Lease;
 import io.biplane.kvserver.apply.RangeMachine;
 import io.biplane.kvserver.apply.RangeState;
+import io.biplane.kvserver.command.ReplicatedCommand;
+import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.log.LogContents;
 import io.biplane.kvserver.log.LogEvent;
 import io.biplane.kvserver.member.Members;
@@ -31,10 +34,17 @@ import java.util.Optional;
  * is new from the bootstrap plan).
  *
  * @param start what the group begins with
+ * @param support as the group sees it
  * @param formerLeaseSequence the lease this node held in a former life, which it must not serve
  *     under; 0 if none
+ * @param loggedLeaseSequence the highest lease for this node in the log, which a former life may
+ *     have applied and served under though the rows do not have it; 0 if none
  */
-record StartUp(RaftDriver.Start start, long formerLeaseSequence) {
+record StartUp(
+        RaftDriver.Start start,
+        StoreSupport support,
+        long formerLeaseSequence,
+        long loggedLeaseSequence) {
     static StartUp of(ReplicaContext context, ReplicaId id, LogContents log) {
         Optional<RangeState> state = RangeState.load(
                 context.engine(), context.range(), context.node().views().newestFormat());
@@ -57,11 +67,12 @@ record StartUp(RaftDriver.Start start, long formerLeaseSequence) {
             recovered = recovered(log, known, !prelude.isEmpty());
         }
         SimRandom draws = context.services().random("raft." + context.range());
+        StoreSupport support = new StoreSupport(context, peers);
         RaftCore core = new RaftCore(
                 config(context, id),
                 recovered,
                 draws::nextLong,
-                new StoreSupport(context, peers),
+                support,
                 context.observer().raft(context.range(), context.self(), id),
                 context.nowNanos());
         Optional<RangeMachine> machine = state.map(known -> RangeMachine.at(
@@ -70,7 +81,23 @@ record StartUp(RaftDriver.Start start, long formerLeaseSequence) {
                 .filter(lease -> lease.holder().equals(context.self()))
                 .map(Lease::sequence)
                 .orElse(0L);
-        return new StartUp(new RaftDriver.Start(core, peers, machine, prelude), formerLease);
+        return new StartUp(
+                new RaftDriver.Start(core, peers, machine, prelude),
+                support,
+                formerLease,
+                loggedLease(log, context.self()));
+    }
+
+    private static long loggedLease(LogContents log, NodeId self) {
+        long highest = 0;
+        for (Entry entry : log.entries()) {
+            if (entry.payload() instanceof ReplicatedCommand command
+                    && command.trigger() instanceof Trigger.NewLease change
+                    && change.lease().holder().equals(self)) {
+                highest = Math.max(highest, change.lease().sequence());
+            }
+        }
+        return highest;
     }
 
     /** Whether the log does not reach the rows' index, or has another history there. */

@@ -25,6 +25,8 @@ final class StoreSupport implements LeaderSupport {
     private final Peers peers;
     /** Ends of promises received, in hybrid time, and where they lie in monotonic time. */
     private final TreeMap<Timestamp, Long> carriedOver = new TreeMap<>();
+    /** The way back, for those that have not run out: Raft keeps the latest it has seen. */
+    private final TreeMap<Long, Timestamp> promised = new TreeMap<>();
 
     StoreSupport(ReplicaContext context, Peers peers) {
         this.context = context;
@@ -109,6 +111,8 @@ final class StoreSupport implements LeaderSupport {
                         .noneMatch(support -> support.expiration().equals(old)));
         long untilNanos = monotonic(end, context.node().views().clock().peek());
         carriedOver.put(end, untilNanos);
+        promised.headMap(context.nowNanos()).clear();
+        promised.put(untilNanos, end);
         return untilNanos;
     }
 
@@ -117,14 +121,20 @@ final class StoreSupport implements LeaderSupport {
         return Math.max(0, context.nowNanos() + fromNow);
     }
 
-    /** A monotonic instant in hybrid time; {@link Timestamp#ZERO} for one without meaning. */
-    static Timestamp hybrid(ReplicaContext context, Timestamp now, long instantNanos) {
+    /**
+     * The end of a promise in hybrid time again; {@link Timestamp#ZERO} for an instant without
+     * meaning. It is never later than was promised: clocks that step ahead together bring it
+     * nearer.
+     */
+    Timestamp hybrid(Timestamp now, long instantNanos) {
         if (instantNanos == Long.MIN_VALUE) {
             return Timestamp.ZERO;
         }
         if (instantNanos == Long.MAX_VALUE) {
             return Timestamp.MAX;
         }
-        return Timestamp.of(Math.max(0, now.wallNanos() + instantNanos - context.nowNanos()));
+        long wallNanos = Math.max(0, now.wallNanos() + instantNanos - context.nowNanos());
+        return Timestamp.of(Math.min(
+                wallNanos, promised.getOrDefault(instantNanos, Timestamp.MAX).wallNanos()));
     }
 }

@@ -87,7 +87,7 @@ final class RaftTransport {
         if (item.message() instanceof Outgoing.Proposal proposal) {
             replicas.tell(item.range(), new Replica.Append(proposal.command()));
         } else if (item.message() instanceof Outgoing.TooOld tooOld) {
-            replicas.tell(item.range(), new Replica.TooOld(tooOld.nextReplicaId()));
+            replicas.tell(item.range(), new Replica.TooOld(tooOld.replicaId()));
         } else if (item.message() instanceof Outgoing.MemberCheck check) {
             replicas.tell(item.range(), new Replica.MemberCheck(from, check.replicaId()));
         }

@@ -58,7 +58,7 @@ public final class RaftWire {
         } else if (outgoing instanceof Outgoing.MemberCheck check) {
             out.u8(MEMBER_CHECK).varint(check.replicaId());
         } else if (outgoing instanceof Outgoing.TooOld tooOld) {
-            out.u8(TOO_OLD).varint(tooOld.nextReplicaId());
+            out.u8(TOO_OLD).varint(tooOld.replicaId());
         } else {
             throw InvariantViolation.noCase(outgoing);
         }

@@ -16,12 +16,16 @@ import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kvserver.apply.RangeMachine;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.command.Outgoing;
+import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.KvCluster;
+import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.store.RaftEnvelope;
 import io.biplane.kvserver.store.Store;
+import io.biplane.raft.log.Entry;
 import io.biplane.raft.message.RaftMessage;
 
 import org.junit.jupiter.api.Test;
@@ -31,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** Leases, leaderships and replicas move, on order and by themselves, under load. */
 class MovesTest {
@@ -109,13 +113,11 @@ class MovesTest {
                 int holder = cluster.leaseholder(KEY).orElseThrow();
                 int ordered = cluster.changes.size();
                 cluster.order(holder, new Store.TransferLease(range, new NodeId(1)));
-                runUntil(
-                        cluster,
-                        () -> toldByFirst(cluster, ordered).stream()
-                                .anyMatch(KvServerChange.LeaseAcquired.class::isInstance));
+                cluster.runUntil(() -> toldByFirst(cluster, ordered).stream()
+                        .anyMatch(KvServerChange.LeaseAcquired.class::isInstance));
                 cluster.run(lag);
                 List<Store.DrainProgress> progress = cluster.drainPass(1, 5 * SECONDS);
-                runUntil(cluster, () -> !progress.isEmpty());
+                cluster.runUntil(() -> !progress.isEmpty());
                 int done = cluster.changes.size();
                 cluster.run(2 * SECONDS);
                 assertThat(progress).containsExactly(new Store.DrainProgress(0));
@@ -133,14 +135,6 @@ class MovesTest {
                 .filter(seen -> seen.host().equals("n1"))
                 .map(KvCluster.Seen::change)
                 .toList();
-    }
-
-    private static void runUntil(KvCluster cluster, BooleanSupplier isSo) {
-        long untilNanos = cluster.sim.nowNanos() + 6 * SECONDS;
-        while (!isSo.getAsBoolean()) {
-            assertThat(cluster.sim.nowNanos()).isLessThan(untilNanos);
-            cluster.run(MILLIS / 100);
-        }
     }
 
     @Test
@@ -215,6 +209,62 @@ class MovesTest {
             assertThat(client.longest.nanos()).isLessThan(2 * SECONDS);
             settle(cluster, counters, KEY);
         }
+    }
+
+    /** The lease is proposed behind the step that has its target leave. Seen to stay joint. */
+    @Test
+    void when_anEpochLeaseGoesToAVoterThatLeaves_then_theChangeIsFinished() {
+        try (KvCluster cluster =
+                KvCluster.ready(KvCluster.Spec.of(5).version(24, 1).quickRepairs())) {
+            RangeId range = cluster.rangeOf(KEY);
+            RangeDescriptor before = newest(cluster, range);
+            int holder = cluster.leaseholder(KEY).orElseThrow();
+            NodeId leaves = before.replicas().stream()
+                    .map(ReplicaDescriptor::node)
+                    .filter(node -> node.value() != holder)
+                    .findFirst()
+                    .orElseThrow();
+            Optional<NodeId> comes = IntStream.rangeClosed(1, 5)
+                    .mapToObj(NodeId::new)
+                    .filter(node -> !before.isOn(node))
+                    .findFirst();
+            cluster.order(holder, new Store.ChangeReplicas(range, comes, Optional.of(leaves)));
+            cluster.runUntil(() -> newest(cluster, range).isOn(comes.orElseThrow()));
+            List<Outgoing> appends = new ArrayList<>();
+            var rule = cluster.sim.network().add("sees the joint step", packet -> {
+                if (packet.message() instanceof RaftEnvelope envelope) {
+                    envelope.items().stream()
+                            .map(RaftEnvelope.Item::message)
+                            .filter(MovesTest::hasJointStep)
+                            .forEach(appends::add);
+                }
+                return PacketVerdict.PASS;
+            });
+            cluster.runUntil(() -> !appends.isEmpty());
+            rule.end();
+            cluster.order(holder, new Store.TransferLease(range, leaves));
+            cluster.run(10 * SECONDS);
+
+            assertThat(cluster.changes)
+                    .anyMatch(seen -> seen.change()
+                            .equals(new KvServerChange.LeaseTransferred(range, leaves)));
+            assertThat(newest(cluster, range).isOn(leaves)).isFalse();
+        }
+    }
+
+    private static boolean hasJointStep(Outgoing message) {
+        if (message instanceof Outgoing.Raft raft
+                && raft.message() instanceof RaftMessage.AppendRequest append) {
+            for (Entry entry : append.entries()) {
+                if (RangeMachine.commandOf(entry)
+                        .filter(command -> command.trigger() instanceof Trigger.NewDescriptor change
+                                && Members.configuration(change.descriptor()).isJoint())
+                        .isPresent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static RangeDescriptor newest(KvCluster cluster, RangeId range) {

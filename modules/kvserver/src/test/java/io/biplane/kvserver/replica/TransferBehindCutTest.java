@@ -7,12 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
-import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.fixture.KvCluster;
-import io.biplane.kvserver.store.RaftEnvelope;
 import io.biplane.kvserver.store.Store;
-import io.biplane.settings.kv.KvConfig;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,12 +22,8 @@ import org.junit.jupiter.api.Test;
 class TransferBehindCutTest {
     private static final Key KEY = KvCluster.key(1, 7);
 
-    private final KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(3)
-            .version(24, 1)
-            .config(config -> config.withReplication(new KvConfig.ReplicationSettings(
-                    config.replication().queueIntervalNanos(),
-                    1,
-                    config.replication().commitRecordNanos()))));
+    private final KvCluster cluster =
+            KvCluster.ready(KvCluster.Spec.of(3).version(24, 1).config(KvCluster::noLogs));
     private final RangeId range = cluster.rangeOf(KEY);
     private final int holder = cluster.leaseholder(KEY).orElseThrow();
     private final int target = holder % 3 + 1;
@@ -44,22 +37,12 @@ class TransferBehindCutTest {
     private Runnable deafenTarget() {
         cluster.put(holder, KEY, "before");
         cluster.run(SECONDS / 10);
-        String host = cluster.host(target).name();
-        var deaf = cluster.sim
-                .network()
-                .add(
-                        "deaf",
-                        packet -> packet.to().equals(host)
-                                        && packet.message() instanceof RaftEnvelope envelope
-                                        && envelope.items().stream()
-                                                .anyMatch(item -> item.range().equals(range))
-                                ? PacketVerdict.DROP
-                                : PacketVerdict.PASS);
+        Runnable hear = cluster.deafen(target, KEY);
         for (int i = 0; i < 50; i++) {
             cluster.get(holder, KEY);
             cluster.run(SECONDS / 10);
         }
-        return deaf::end;
+        return hear;
     }
 
     private void transfer() {

@@ -184,8 +184,8 @@ public record KvConfig(
      *     interval)
      * @param logTruncationBytes a Raft log is cut when longer than this, 16 MiB (CockroachDB
      *     {@code RaftLogTruncationThreshold})
-     * @param commitRecordNanos a record that a write took effect is kept so long; longer than any
-     *     sender's patience
+     * @param commitRecordNanos a record that a write took effect is kept so long, or for twice a
+     *     sender's patience if that is more
      */
     public record ReplicationSettings(
             long queueIntervalNanos, long logTruncationBytes, long commitRecordNanos) {
