@@ -15,6 +15,7 @@ import io.biplane.sql.exec.Promise;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -31,6 +32,9 @@ final class IndexStatements {
     /** See {@link SchemaStatements}. */
     private final Optional<Function<TableDescriptor, Promise<Boolean>>> looks;
 
+    /** Ids of the tables that the transaction has made. */
+    private final Set<Long> made;
+
     private Optional<HalfDone> halfDone = Optional.empty();
 
     /**
@@ -43,8 +47,11 @@ final class IndexStatements {
     record HalfDone(TableDescriptor table, IndexDescriptor index, boolean isNew) {}
 
     IndexStatements(
-            CatalogStore store, Optional<Function<TableDescriptor, Promise<Boolean>>> looks) {
+            CatalogStore store,
+            Optional<Function<TableDescriptor, Promise<Boolean>>> looks,
+            Set<Long> made) {
         this.store = store;
+        this.made = made;
         this.looks = looks;
     }
 
@@ -60,9 +67,9 @@ final class IndexStatements {
                 return Promise.ready("CREATE INDEX");
             }
             TableDescriptor changed = IndexDefinitions.add(table, create.index(), looks.isEmpty());
-            IndexDescriptor made = changed.indexes().get(changed.indexes().size() - 1);
+            IndexDescriptor added = changed.indexes().get(changed.indexes().size() - 1);
             return change(transaction, table, changed, "CREATE INDEX")
-                    .then(tag -> isHalfDone(changed, made, true));
+                    .then(tag -> isHalfDone(changed, added, true));
         });
     }
 
@@ -114,6 +121,9 @@ final class IndexStatements {
 
     private Promise<String> change(
             KvTransaction transaction, TableDescriptor old, TableDescriptor table, String tag) {
+        if (looks.isEmpty() && !made.contains(old.id())) {
+            throw Unsupported.INDEX_IN_TRANSACTION.at(0, tag).toException();
+        }
         return isEmpty(old, transaction).map(isEmpty -> {
             if (!isEmpty) {
                 throw Unsupported.INDEX_WITH_ROWS.at(0, tag).toException();

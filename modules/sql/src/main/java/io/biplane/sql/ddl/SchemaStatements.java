@@ -18,6 +18,8 @@ import io.biplane.sql.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -33,16 +35,33 @@ public final class SchemaStatements {
 
     private final CatalogStore store;
     private final IndexStatements indexes;
+    private final Set<Long> made;
 
-    public SchemaStatements(CatalogStore store) {
-        this(store, Optional.empty());
+    /**
+     * For a statement within a larger transaction.
+     *
+     * @param made ids of the tables that it has made, which nobody else knows; this adds to them
+     */
+    public SchemaStatements(CatalogStore store, Set<Long> made) {
+        this(store, Optional.empty(), made);
     }
 
-    /** @param looks tells whether a table has no rows; absent within a larger transaction */
-    public SchemaStatements(
-            CatalogStore store, Optional<Function<TableDescriptor, Promise<Boolean>>> looks) {
+    /**
+     * For a statement on its own.
+     *
+     * @param looks tells whether a table has no rows
+     */
+    public SchemaStatements(CatalogStore store, Function<TableDescriptor, Promise<Boolean>> looks) {
+        this(store, Optional.of(looks), new TreeSet<>());
+    }
+
+    private SchemaStatements(
+            CatalogStore store,
+            Optional<Function<TableDescriptor, Promise<Boolean>>> looks,
+            Set<Long> made) {
         this.store = store;
-        this.indexes = new IndexStatements(store, looks);
+        this.made = made;
+        this.indexes = new IndexStatements(store, looks, made);
     }
 
     /** Whether the last change has an index to be finished once all servers know of it. */
@@ -136,6 +155,7 @@ public final class SchemaStatements {
             }
             return store.allocateId(transaction).map(id -> {
                 store.create(transaction, TableDefinitions.describe(create, id));
+                made.add(id);
                 return "CREATE TABLE";
             });
         });

@@ -39,6 +39,9 @@ public enum Unsupported {
             "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
     INDEX_WITH_ROWS(
             "%s on a table with rows", "Create the index with the table, or before its first row."),
+    INDEX_IN_TRANSACTION(
+            "%s in a transaction that has not made the table",
+            "Send it alone: outside BEGIN, in a message of its own."),
     ON_CONFLICT_UPDATE(
             "ON CONFLICT DO UPDATE", "Use UPSERT to overwrite the row with the same primary key."),
     ISOLATION_LEVEL(

@@ -1,6 +1,7 @@
 package io.biplane.sql.exec;
 
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,21 @@ public final class Cancellation {
     /** Why the statement was cancelled, if it was. */
     public Optional<SqlError> reason() {
         return reason;
+    }
+
+    /**
+     * As {@link #orCancelled}, for a change that cannot be called back: its statement ends with
+     * 40003.
+     *
+     * @param what the change, for the message
+     */
+    public <T> Promise<T> orUnknown(String what, Promise<T> change) {
+        return orCancelled(change)
+                .recover(error -> change.isComplete()
+                        ? change
+                        : Promise.failed(SqlError.of(
+                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                error.message() + "; " + what + " goes on in the background")));
     }
 
     /** What comes first: {@code promise}, or the cancellation. */

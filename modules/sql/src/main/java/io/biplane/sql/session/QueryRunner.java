@@ -92,6 +92,7 @@ final class QueryRunner {
         return plans.plan(request, transaction.changedCatalog(), work).flatMap(compiled -> {
             PhysicalPlan plan = compiled.plan();
             checkMayWrite(plan, request.statement(), open.get().isReadOnly());
+            transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction counting =
                     new CountingTransaction(open.get().kv(), bounds.resources(work));
             return informed(

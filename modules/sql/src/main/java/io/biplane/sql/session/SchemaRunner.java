@@ -23,6 +23,9 @@ import java.util.function.Function;
 
 /** Runs statements on tables, within the session's transaction or in one of their own. */
 final class SchemaRunner {
+    /** One that is stored goes on when its statement is cancelled, as CockroachDB's jobs do. */
+    static final String SCHEMA_CHANGE = "the schema change";
+
     private final TenantSql server;
     private final KvConnection connection;
     private final ControlPlane controlPlane;
@@ -48,7 +51,7 @@ final class SchemaRunner {
     }
 
     private SchemaStatements statements() {
-        return new SchemaStatements(server.catalogStore());
+        return new SchemaStatements(server.catalogStore(), transaction.madeTables());
     }
 
     Promise<StatementResult> run(Statement.Schema statement, WorkCounters work) {
@@ -79,8 +82,8 @@ final class SchemaRunner {
             Statement.Schema statement, int number, WorkCounters work) {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
-        SchemaStatements statements = new SchemaStatements(
-                server.catalogStore(), Optional.of(table -> isEmpty(table, 0)));
+        SchemaStatements statements =
+                new SchemaStatements(server.catalogStore(), table -> isEmpty(table, 0));
         Promise<String> changing;
         try {
             changing = statements.change(statement, kv);
@@ -98,30 +101,15 @@ final class SchemaRunner {
                     server.catalogCache().invalidate();
                     return StatementResult.done(tag, work);
                 }))
-                .flatMap(done -> orUnknown(
-                        bounds,
-                        controlPlane
-                                .tellOfTables(SchemaStatements.isReplacing(statement))
-                                .flatMap(told -> statements.isHalfDone()
-                                        ? finished(statements, done)
-                                        : Promise.ready(done))))
+                .flatMap(done -> bounds.cancellation()
+                        .orUnknown(
+                                SCHEMA_CHANGE,
+                                controlPlane
+                                        .tellOfTables(SchemaStatements.isReplacing(statement))
+                                        .flatMap(told -> statements.isHalfDone()
+                                                ? finished(statements, done)
+                                                : Promise.ready(done))))
                 .recover(error -> retryOrFail(statement, number, error, work));
-    }
-
-    /**
-     * A change that is stored goes on when its statement is cancelled. Source: CockroachDB, whose
-     * schema change jobs continue in the background.
-     */
-    static <T> Promise<T> orUnknown(StatementBounds bounds, Promise<T> rest) {
-        return bounds.cancellation()
-                .orCancelled(rest)
-                .recover(error -> rest.isComplete() ? rest : Promise.failed(inBackground(error)));
-    }
-
-    private static SqlError inBackground(SqlError cancelled) {
-        return SqlError.of(
-                SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                cancelled.message() + "; the schema change goes on in the background");
     }
 
     /** Whether {@code table} has no rows now. */
@@ -140,25 +128,21 @@ final class SchemaRunner {
 
     /**
      * All servers know of the first half. A new index lacks the rows that came before: then it goes
-     * again. What fails here must not make a second one.
+     * again. What fails here must not make a second one, nor say that nothing was done.
      */
     private Promise<StatementResult> finished(SchemaStatements statements, StatementResult done) {
         return look(statements::isWhole, 0)
                 .flatMap(isWhole -> finish(statements, isWhole, 0)
                         .flatMap(finished -> controlPlane.tellOfTables(true))
-                        .map(told -> {
-                            if (!isWhole) {
-                                throw Unsupported.INDEX_WITH_ROWS
-                                        .at(0, "CREATE INDEX")
-                                        .toException();
-                            }
-                            return done;
-                        }))
+                        .map(told -> isWhole))
                 .recover(error -> Promise.failed(
-                        error.isRetryable()
-                                ? SqlError.of(
-                                        SqlState.STATEMENT_COMPLETION_UNKNOWN, error.message())
-                                : error));
+                        SqlError.of(SqlState.STATEMENT_COMPLETION_UNKNOWN, error.message())))
+                .map(isWhole -> {
+                    if (!isWhole) {
+                        throw Unsupported.INDEX_WITH_ROWS.at(0, "CREATE INDEX").toException();
+                    }
+                    return done;
+                });
     }
 
     private Promise<Boolean> finish(SchemaStatements statements, boolean isWhole, int number) {

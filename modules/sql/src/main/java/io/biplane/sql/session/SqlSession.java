@@ -236,6 +236,11 @@ public final class SqlSession {
         return transaction.state();
     }
 
+    /** Whether no transaction is open, and the client waits for the end of no batch. */
+    public boolean isAtRest() {
+        return state() == SessionState.IDLE && !isInBatch;
+    }
+
     /** Whether a statement is running. */
     public boolean isBusy() {
         return isBusy;
@@ -355,21 +360,34 @@ public final class SqlSession {
         if (statement instanceof Statement.SetVariable
                 || statement instanceof Statement.ResetAll
                 || statement instanceof Statement.SetTransaction) {
+            joinBatch();
             return Promise.ready(settings.set(statement, work));
         }
         if (statement instanceof Statement.ShowVariable show) {
             return Promise.ready(SettingStatements.show(show, variables, work));
         }
         if (statement instanceof ControlStatement control) {
+            if (control.isChange()) {
+                transaction.endIfUntouched();
+            }
             return runner.control(control, work);
         }
         if (statement instanceof Statement.CreateTable create) {
             create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
         }
-        if (isInBatch && !(statement instanceof Statement.Begin)) {
-            runner.openForBatch();
+        if (statement instanceof Statement.CreateIndex
+                || statement instanceof Statement.DropIndex) {
+            transaction.endIfUntouched();
+        } else if (!(statement instanceof Statement.Begin)) {
+            joinBatch();
         }
         return runner.run(current, parameters, work);
+    }
+
+    private void joinBatch() {
+        if (isInBatch) {
+            runner.openForBatch();
+        }
     }
 
     /** There are no sequences and no temporary tables, and plans follow the catalog. */

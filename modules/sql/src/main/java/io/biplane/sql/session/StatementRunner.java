@@ -145,7 +145,7 @@ final class StatementRunner {
 
     private StatementResult begin(Statement.Begin begin, WorkCounters work) {
         if (transaction.isOfBatch()) {
-            transaction.keep();
+            transaction.keep(begin.isReadOnly());
             return StatementResult.done("BEGIN", work);
         }
         if (transaction.state() == SessionState.IN_TRANSACTION) {
@@ -192,8 +192,10 @@ final class StatementRunner {
             return StatementResult.done("COMMIT", work);
         });
         return hasChangedCatalog
-                ? committed.flatMap(done -> SchemaRunner.orUnknown(
-                        bounds, controlPlane.tellOfTables(hasReplaced).map(told -> done)))
+                ? committed.flatMap(done -> bounds.cancellation()
+                        .orUnknown(
+                                SchemaRunner.SCHEMA_CHANGE,
+                                controlPlane.tellOfTables(hasReplaced).map(told -> done)))
                 : committed;
     }
 
@@ -269,8 +271,10 @@ final class StatementRunner {
         }
         authorize(statement);
         statement.check();
-        return bounds.cancellation()
-                .orCancelled(controlPlane.submit(statement))
+        Promise<ControlReply> submitted = controlPlane.submit(statement);
+        return (statement.isChange()
+                        ? bounds.cancellation().orUnknown(statement.tag(), submitted)
+                        : bounds.cancellation().orCancelled(submitted))
                 .map(reply -> controlResult(statement, reply, work));
     }
 

@@ -1,13 +1,19 @@
 package io.biplane.sql.session;
 
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The explicit transaction of a session. Its state: which of {@link SessionState} holds, the open
@@ -26,10 +32,67 @@ final class TransactionScope {
     /** @param hasReplaced whether more has happened than that tables were made */
     private record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
 
+    private static final String SCHEMA_CHANGED = "the schema of a table has changed";
+
     private SessionState state = SessionState.IDLE;
     private Optional<Open> open = Optional.empty();
     /** Present after a schema change of this transaction. */
     private Optional<Changed> changed = Optional.empty();
+
+    private final Set<Long> madeTables = new TreeSet<>();
+    private final KnownTables knownTables = new KnownTables();
+
+    /** The tables that the server knew when the first was used, and those used since. */
+    private static final class KnownTables {
+        private final Map<String, TableDescriptor> used = new TreeMap<>();
+        /** Empty if the server has not kept the catalog by which the first was planned. */
+        private Optional<CatalogSnapshot> atFirst = Optional.empty();
+
+        boolean areAsKnown(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
+            boolean isFirst = used.isEmpty();
+            if (isFirst) {
+                atFirst = catalog.filter(all -> tables.stream().allMatch(all::isCurrent));
+            }
+            for (TableDescriptor table : tables) {
+                TableDescriptor known =
+                        table.isSystem() ? table : used.putIfAbsent(table.name(), table);
+                if (known == null ? !isFirst && !wasSoAtFirst(table) : !isSame(known, table)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** One that was made since is read as it was then, unless by an index. */
+        private boolean wasSoAtFirst(TableDescriptor table) {
+            return atFirst.map(all -> all.table(table.name())
+                            .map(known -> isSame(known, table))
+                            .orElse(table.indexes().isEmpty()))
+                    .orElse(false);
+        }
+
+        private static boolean isSame(TableDescriptor one, TableDescriptor other) {
+            return one.id() == other.id() && one.version() == other.version();
+        }
+    }
+
+    /** Ids of the tables that the transaction has made. */
+    Set<Long> madeTables() {
+        return madeTables;
+    }
+
+    /**
+     * A statement is about to use tables. Its reads are of one instant, at which a later index had
+     * no entries and a later table of the same name no rows: 40001 if one has changed.
+     *
+     * @param catalog what the server knows now
+     */
+    void uses(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
+        // One that has changed the catalog has read it at its own instant.
+        if (changed.isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
+            throw restart(SCHEMA_CHANGED).toException();
+        }
+    }
 
     SessionState state() {
         return state;
@@ -62,9 +125,21 @@ final class TransactionScope {
         return open.filter(Open::isOfBatch).isPresent();
     }
 
+    /**
+     * Before a statement that has to run alone: ends the transaction of a batch if that has only
+     * set variables or computed, and forbids no writes.
+     */
+    void endIfUntouched() {
+        boolean isUntouched = changed.isEmpty() && knownTables.used.isEmpty();
+        if (isUntouched && open.filter(of -> of.isOfBatch() && !of.isReadOnly()).isPresent()) {
+            rollback();
+        }
+    }
+
     /** BEGIN within a batch: its transaction stays open after it. */
-    void keep() {
-        open = open.map(of -> new Open(of.kv(), of.isReadOnly(), of.startMicros(), false));
+    void keep(boolean isReadOnly) {
+        open = open.map(
+                of -> new Open(of.kv(), isReadOnly || of.isReadOnly(), of.startMicros(), false));
     }
 
     /** From here on writes are refused; 25001 if they are and should not be. */
@@ -82,6 +157,8 @@ final class TransactionScope {
     void end() {
         open = Optional.empty();
         changed = Optional.empty();
+        madeTables.clear();
+        knownTables.used.clear();
         state = SessionState.IDLE;
     }
 
@@ -121,7 +198,7 @@ final class TransactionScope {
             return Optional.of(restart(conflict.reason()));
         }
         if (result instanceof CommitResult.GuardFailed) {
-            return Optional.of(restart("the schema of a table has changed"));
+            return Optional.of(restart(SCHEMA_CHANGED));
         }
         if (result instanceof CommitResult.KeyExists) {
             return Optional.of(restart("a row with the same key was inserted meanwhile"));

@@ -7,7 +7,7 @@
  * statements.
  *
  * <p>Leaves out: the wire protocol, authentication, time-outs, draining. The actor around a session
- * counts open transactions through {@link io.biplane.sql.session.SqlSession#state()} when it
+ * counts open transactions through {@link io.biplane.sql.session.SqlSession#isAtRest()} when it
  * drains.
  *
  * <p>Invariants: one statement at a time per session; after an error inside BEGIN only ROLLBACK and

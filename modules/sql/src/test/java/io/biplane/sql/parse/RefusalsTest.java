@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** docs/sql.md lists all that is refused, each with what to do instead, as the errors say it. */
 class RefusalsTest {
@@ -73,8 +74,11 @@ class RefusalsTest {
     }
 
     private SqlError refusal(String sql) {
-        SqlError error =
-                server.run(session, sql).error().orElseThrow(() -> new AssertionError(sql));
+        SqlError error = Stream.of(sql.split("; "))
+                .flatMap(statement -> server.run(session, statement).error().stream())
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(sql));
+        server.run(session, "ROLLBACK");
         assertThat(error.code()).as("%s: %s", sql, error).isEqualTo("0A000");
         return error;
     }

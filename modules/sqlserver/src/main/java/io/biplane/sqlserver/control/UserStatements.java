@@ -6,6 +6,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.UserStatement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
@@ -65,7 +66,11 @@ final class UserStatements {
                             change.apply(transaction, users);
                             return true;
                         }))
-                .flatMap(done -> UserDirectory.refresh(context.server(), context.kv()))
+                .flatMap(done -> UserDirectory.refresh(context.server(), context.kv())
+                        .recover(error -> Promise.failed(SqlError.of(
+                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                "the change is stored, and this server may not know of it: "
+                                        + error.message()))))
                 .map(users -> ControlReply.Done.DONE);
     }
 

@@ -219,7 +219,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** Starts what waits, as long as nothing runs; ends when draining and nothing is open. */
     private Behavior<SessionProtocol.Command> proceed() {
         while (true) {
-            boolean isAtRest = session.state() == SessionState.IDLE;
+            boolean isAtRest = session.isAtRest();
             StatementQueue.Next next = queue.next(session.isBusy(), isAtRest);
             if (next instanceof StatementQueue.Begin begin) {
                 start(begin.statement());

@@ -169,6 +169,39 @@ class PostgresPortTest {
         }
     }
 
+    /** The last statement of a message is acknowledged at its end. Seen to fail. */
+    @Test
+    void a_drain_lets_a_commit_within_a_message_be_acknowledged() {
+        try (TestCluster test = up()) {
+            PortClient outside = PortClient.create(test.sim, "outside");
+            PortClient.Connection idle = connect(test, outside, "n2");
+            PortClient.Connection busy = connect(test, outside, "n2");
+            say(test, busy, PostgresMessages.query("BEGIN"));
+            test.cluster.node("n2").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runUntil(() -> idle.isEnded, 30);
+            int before = busy.heard.size();
+            busy.send(PostgresMessages.query("CREATE TABLE late (k INT8 PRIMARY KEY); COMMIT"));
+            test.runUntil(() -> busy.isEnded, 30);
+            assertThat(heard(busy, before)).contains("CommandComplete COMMIT", "ReadyForQuery I");
+        }
+    }
+
+    /** Seen to fail: 57014, and the user was there. */
+    @Test
+    void a_change_of_users_that_runs_out_of_time_may_take_effect() {
+        try (TestCluster test = up()) {
+            PortClient.Connection client =
+                    connect(test, PortClient.create(test.sim, "outside"), "n2");
+            say(test, client, PostgresMessages.query("SET statement_timeout = '1ms'"));
+            assertThat(say(test, client, PostgresMessages.query("CREATE USER late")))
+                    .anyMatch(line -> line.contains("C=40003"));
+            say(test, client, PostgresMessages.query("RESET statement_timeout"));
+            test.runFor(1);
+            assertThat(say(test, client, PostgresMessages.query("SHOW USERS")))
+                    .anyMatch(line -> line.contains("'late'"));
+        }
+    }
+
     @Test
     void who_never_logs_in_has_to_go() {
         try (TestCluster test = up()) {
