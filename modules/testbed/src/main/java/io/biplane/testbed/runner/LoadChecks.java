@@ -39,11 +39,14 @@ public final class LoadChecks {
                         events, bank(load).options().accounts(), bank(load).total());
             case SPAN_COUNTS -> SpanCounts.check(events);
             case ROWS_CONSISTENT ->
-                RecordsCheck.check(
-                        events, ((RecordsWorkload) Translation.load(load).workload()).keys());
+                HistoryChecks.toTheEnd(
+                        events,
+                        RecordsCheck.check(
+                                events,
+                                ((RecordsWorkload) Translation.load(load).workload()).keys()));
             case LINEARIZABLE ->
                 load.workload().kind() == WorkloadSpec.Kind.APPEND
-                        ? Isolation.linearizable(events)
+                        ? HistoryChecks.toTheEnd(events, Isolation.linearizable(events))
                         : Linearizability.ofKv(events);
             case SERIALIZABLE -> Isolation.serializable(events);
             case OWN -> OwnClass.check(check.ownClass().orElseThrow(), events);

@@ -27,8 +27,13 @@ record CheckedHistory(List<Operation> operations, List<HistoryEvent> events) {
     static CheckedHistory of(List<HistoryEvent> history, Set<String> names) {
         List<HistoryEvent> told =
                 history.stream().filter(event -> names.contains(event.f())).toList();
-        List<Event> events = new ArrayList<>(told.size());
-        for (HistoryEvent event : told) {
+        return of(told, told);
+    }
+
+    /** @param told for each of {@code checked} the event of the history that it stands for */
+    static CheckedHistory of(List<HistoryEvent> checked, List<HistoryEvent> told) {
+        List<Event> events = new ArrayList<>(checked.size());
+        for (HistoryEvent event : checked) {
             events.add(new Event(
                     events.size(),
                     event.process(),

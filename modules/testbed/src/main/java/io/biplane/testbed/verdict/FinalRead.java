@@ -16,12 +16,14 @@ import java.util.TreeMap;
  * @param rows what it found; empty when it failed
  */
 record FinalRead(long askedAtNanos, long answeredAtNanos, Optional<List<?>> rows) {
+    static final String NAME = "read-final";
+
     /** All of a history, in the order they were asked for. */
     static List<FinalRead> of(List<HistoryEvent> events) {
         List<FinalRead> reads = new ArrayList<>();
         Map<Long, Integer> open = new TreeMap<>();
         for (HistoryEvent event : events) {
-            if (!event.f().equals("read-final")) {
+            if (!event.f().equals(NAME)) {
                 continue;
             }
             if (event.type() == HistoryEvent.Type.INVOKE) {

@@ -1,6 +1,7 @@
 package io.biplane.testbed.verdict;
 
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +133,18 @@ public final class HistoryChecks {
         List<?> pair = (List<?>) begin.value();
         writes.computeIfAbsent((Long) pair.get(0), key -> new ArrayList<>())
                 .add(new Write((String) pair.get(1), begin, endNanos));
+    }
+
+    /**
+     * What was found, or unknown if it held and the final state could not be read: what was written
+     * last has not been seen then.
+     */
+    public static Finding toTheEnd(List<HistoryEvent> events, Finding found) {
+        boolean isUnread =
+                FinalRead.of(events).stream().anyMatch(read -> read.rows().isEmpty());
+        return found.outcome() == Outcome.HELD && isUnread
+                ? Finding.unknown("the final state could not be read")
+                : found;
     }
 
     /** Every read of all accounts shows all of them with the same total. */

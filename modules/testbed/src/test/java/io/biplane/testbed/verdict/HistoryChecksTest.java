@@ -73,6 +73,44 @@ class HistoryChecksTest {
         assertThat(HistoryChecks.noLostKvWrites(events).outcome()).isEqualTo(Outcome.HELD);
     }
 
+    /** Seen to fail: no check looked at the end and at what clients had read. */
+    @Test
+    void when_anUnknownWriteWasReadBeforeAnother_then_itCannotShowAtTheEnd() {
+        write(0, Type.INFO, "a");
+        event(1, Type.INVOKE, "read", List.of(1L));
+        event(1, Type.OK, "read", List.of(1L, "a"));
+        write(1, Type.OK, "b");
+        finalKv("a");
+        Finding finding = Linearizability.ofKv(events);
+        assertThat(finding.outcome()).isEqualTo(Outcome.BROKEN);
+        assertThat(finding.witnesses())
+                .isSubsetOf(events)
+                .anyMatch(event -> event.f().equals("read-final"));
+    }
+
+    @Test
+    void when_clientsOnlyWrite_then_theEndDecidesWhetherThatIsLinearizable() {
+        write(0, Type.OK, "a");
+        assertThat(Linearizability.ofKv(events).outcome()).isEqualTo(Outcome.UNKNOWN);
+        finalKv("a");
+        assertThat(Linearizability.ofKv(events).outcome()).isEqualTo(Outcome.HELD);
+        events.subList(2, 4).clear();
+        finalKv();
+        assertThat(Linearizability.ofKv(events).outcome()).isEqualTo(Outcome.BROKEN);
+    }
+
+    @Test
+    void when_theEndCannotBeRead_then_whatHeldUntilThenIsUnknown() {
+        Finding held = Finding.held("so far");
+        Finding broken = Finding.broken("already", 0);
+        finalKv();
+        assertThat(HistoryChecks.toTheEnd(events, held)).isEqualTo(held);
+        event(99, Type.INVOKE, "read-final", 1L);
+        event(99, Type.FAIL, "read-final", 1L);
+        assertThat(HistoryChecks.toTheEnd(events, held).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(HistoryChecks.toTheEnd(events, broken)).isEqualTo(broken);
+    }
+
     @Test
     void when_aFailedWriteShows_then_nobodyWroteIt() {
         write(0, Type.FAIL, "a");
