@@ -22,7 +22,7 @@ timeline:
     resume: n4
   - at: 50s
     id: cut
-    partition: { between: [[n4], [n5, n4]] }
+    partition: { between: [[n4], [n5, n4, n5]] }
     for: 20s
   - at: 49s
     heal: cut

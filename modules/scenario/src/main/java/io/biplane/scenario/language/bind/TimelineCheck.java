@@ -128,8 +128,14 @@ final class TimelineCheck {
         }
         Set<String> seen = new LinkedHashSet<>();
         for (List<Target> side : sides) {
+            Set<String> own = new LinkedHashSet<>();
             for (Target target : side) {
-                if (!seen.add(target.toString())) {
+                if (!own.add(target.toString())) {
+                    report(
+                            target.position(),
+                            "'" + target + "' is named twice on one side",
+                            "name it once");
+                } else if (!seen.add(target.toString())) {
                     report(
                             target.position(),
                             "'" + target + "' stands on both sides",
