@@ -98,6 +98,7 @@ public class StoppedRunTest {
 
     /** Nothing is answered from 1 s on; the run stops three seconds later. */
     @Test
+    @Tag("slow")
     void what_is_still_waited_for_has_no_answer() throws Exception {
         String file = Files.writeString(folder.resolve("still.yaml"), """
                 scenario: all stand still
@@ -114,6 +115,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void its_folder_is_taken_by_the_commands_that_make_a_run_again() throws Exception {
         told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1", "-q");
         String run = latest().toRealPath().toString();

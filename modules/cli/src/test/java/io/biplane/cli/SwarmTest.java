@@ -349,6 +349,7 @@ class SwarmTest {
      * <p>Seen to fail with a corpus of seeds alone.
      */
     @Test
+    @Tag("slow")
     void a_run_that_was_broken_with_draws_of_others_has_them_again() throws Exception {
         Map<Long, String> made = new ConcurrentSkipListMap<>();
         ScenarioEngine quick = quick(made);

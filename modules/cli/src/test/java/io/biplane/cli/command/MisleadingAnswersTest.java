@@ -75,6 +75,7 @@ class MisleadingAnswersTest {
     }
 
     @Test
+    @Tag("slow")
     void so_do_those_before_a_demand_that_repeats() throws Exception {
         write("a.yaml", """
                 scenario: rows
