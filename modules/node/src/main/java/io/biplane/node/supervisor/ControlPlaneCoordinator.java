@@ -384,7 +384,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             reply(request, VersionRules.refusalByNode(setup.binary(), validate.to()));
         } else if (question instanceof PeerRequest.Bump bump) {
             ActorRef<Command> self = getContext().getSelf();
-            setup.raise().to(bump.to(), () -> self.tell(new Bumped(request)));
+            // It may have been started with another binary since it was asked.
+            Optional<String> refusal = VersionRules.refusalByNode(setup.binary(), bump.to());
+            if (refusal.isPresent()) {
+                reply(request, refusal);
+            } else {
+                setup.raise().to(bump.to(), () -> self.tell(new Bumped(request)));
+            }
         } else if (question instanceof PeerRequest.IsUp isUp) {
             long id = await(request, 1);
             tellServers(new VirtualClusters.AskServer(id, isUp.tenant(), serverAnswers), id);

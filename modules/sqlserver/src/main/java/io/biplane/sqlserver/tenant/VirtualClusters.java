@@ -231,7 +231,9 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         wanted.put(TenantId.SYSTEM, TenantRecord.SYSTEM);
         control.served().forEach(tenant -> wanted.put(tenant.id(), tenant));
         for (Entry entry : entries.values()) {
-            if (!wanted.containsKey(entry.tenant.id()) && !entry.isGoing) {
+            // A node that was away may have missed a stop, a new name and a start.
+            TenantRecord now = wanted.get(entry.tenant.id());
+            if ((now == null || !now.name().equals(entry.tenant.name())) && !entry.isGoing) {
                 drain(entry);
             }
         }
@@ -239,7 +241,11 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
             return;
         }
         for (TenantRecord tenant : wanted.values()) {
-            if (!entries.containsKey(tenant.id()) && !pausing.contains(tenant.id())) {
+            boolean isNameTaken = entries.values().stream()
+                    .anyMatch(entry -> entry.tenant.name().equals(tenant.name()));
+            if (!entries.containsKey(tenant.id())
+                    && !pausing.contains(tenant.id())
+                    && !isNameTaken) {
                 start(tenant);
             }
         }
@@ -322,6 +328,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         gone(failed.getRef().path().name())
                 .ifPresent(entry ->
                         pause(entry.tenant.id(), restarts.afterFailure(entry.tenant.id())));
+        reconcile();
         settle();
         return this;
     }

@@ -8,6 +8,8 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Virtual clusters and settings as the operator and tenants see them. Texts:
@@ -59,6 +61,37 @@ class ControlPlaneTest {
             assertThat(test.rows("system", "SHOW VIRTUAL CLUSTERS")).hasSize(2);
             assertThat(test.error("system", "DROP VIRTUAL CLUSTER other"))
                     .isEqualTo("42704 tenant \"other\" does not exist");
+        }
+    }
+
+    /** Seen to fail: the node served by the old name, or ended over two servers of one name. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void when_namesChangeWhileANodeIsDown_then_itServesByTheNewOnes(boolean isOtherServed) {
+        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
+            test.rows("main", "CREATE TABLE t (k INT8 PRIMARY KEY)");
+            test.rows("system", "CREATE VIRTUAL CLUSTER app");
+            test.cluster.node("n3").kill();
+            test.runFor(10);
+            test.rows("system", "ALTER VIRTUAL CLUSTER main STOP SERVICE");
+            test.rows("system", "ALTER VIRTUAL CLUSTER main RENAME TO shop");
+            test.rows("system", "ALTER VIRTUAL CLUSTER shop START SERVICE SHARED");
+            if (isOtherServed) {
+                test.rows("system", "ALTER VIRTUAL CLUSTER app RENAME TO main");
+                test.rows("system", "ALTER VIRTUAL CLUSTER main START SERVICE SHARED");
+            }
+            test.cluster.node("n3").boot();
+            test.runFor(15);
+
+            TestClient shop = test.client("c1");
+            assertThat(shop.connect("n3", "shop")).isInstanceOf(ConnectProtocol.Connected.class);
+            assertThat(shop.execute("SELECT * FROM t").error()).isEmpty();
+            TestClient main = test.client("c2");
+            assertThat(main.connect("n3", "main") instanceof ConnectProtocol.Connected)
+                    .isEqualTo(isOtherServed);
+            if (isOtherServed) {
+                assertThat(main.execute("SHOW TABLES").rows()).isEmpty();
+            }
         }
     }
 

@@ -3,9 +3,15 @@ package io.biplane.testbed.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.kernel.network.PacketVerdict;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Rolling upgrades, their refusals and the way back. Source: docs/reference/operations.md §4. */
 class VersionTest {
@@ -166,6 +172,34 @@ class VersionTest {
             test.runFor(10);
             assertThat(test.error("system", "SET CLUSTER SETTING version = '24.2'"))
                     .isEqualTo("55000 n3 required, but unavailable");
+        }
+    }
+
+    /** Seen to fail: it was finalized, with a member that does not know it. */
+    @Test
+    void when_aNodeGoesBackAfterItWasAsked_then_finalizingIsRefused() {
+        try (TestCluster test = TestCluster.up(manual(TestCluster.V24_1))) {
+            replaceAll(test, TestCluster.V24_2);
+            test.runFor(10);
+            var late = test.sim
+                    .network()
+                    .add(
+                            "late",
+                            packet -> packet.to().equals("n2")
+                                            && packet.message().toString().contains("Validate")
+                                    ? new PacketVerdict.Delay(4_500_000_000L, false)
+                                    : PacketVerdict.PASS);
+            List<StatementResult> results = new ArrayList<>();
+            test.cluster
+                    .node("n1")
+                    .runSql("system", "SET CLUSTER SETTING version = '24.2'", results::add);
+            test.runFor(0.2);
+            late.end();
+            test.cluster.node("n3").restart(TestCluster.V24_1);
+            test.runUntil(() -> !results.isEmpty(), 20);
+
+            assertThat(results.get(0).error().map(SqlError::message))
+                    .contains("binary version 24.1 less than target cluster version 24.2");
         }
     }
 
