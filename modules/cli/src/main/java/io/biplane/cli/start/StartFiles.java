@@ -6,6 +6,7 @@ import io.biplane.storage.chronicle.GeneratedClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /**
  * Writes what makes the next start faster. Maven runs it once, when it has packed the jars, with
@@ -23,7 +24,9 @@ public final class StartFiles {
         Path folder = Path.of(arguments[0]);
         String classPath = System.getProperty("java.class.path", "");
         Files.createDirectories(folder);
-        Path generated = folder.resolve("generated.jar");
+        // Written apart: a command may be running from the jar, and reads classes until it ends.
+        Path generated = folder.resolve("generated.new");
+        Files.deleteIfExists(generated);
         GeneratedClasses.write(generated, classPath);
         try {
             int count = RenewedClasses.add(generated, Path.of(arguments[1]), "picocli");
@@ -31,6 +34,7 @@ public final class StartFiles {
         } catch (ReflectiveOperationException other) {
             System.out.println("picocli's classes stay as they are: " + other);
         }
+        Files.move(generated, folder.resolve("generated.jar"), StandardCopyOption.ATOMIC_MOVE);
         BuildId.remember(classPath);
     }
 }
