@@ -2,6 +2,8 @@ package io.biplane.testbed.runner;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.kvserver.liveness.Membership;
+import io.biplane.node.drain.DrainOptions;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Refusal;
@@ -12,6 +14,7 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.SimNode.Location;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
@@ -31,6 +34,9 @@ final class AdminVerbs {
      */
     private static final long ARRIVAL_NANOS = 10_000_000_000L;
 
+    /** A node that stands still or is cut off leaves without the end of its drain. Our choice. */
+    private static final long DRAIN_NANOS = 30_000_000_000L;
+
     private final World world;
     private final TargetResolver targets;
     private final StepEffects effects;
@@ -45,6 +51,7 @@ final class AdminVerbs {
     }
 
     void addTo(VerbTable table) {
+        table.add(AdminVerb.Decommission.class, this::decommission);
         table.add(AdminVerb.Finalize.class, this::finalizeVersion);
         table.add(AdminVerb.SetSetting.class, this::set);
         table.add(AdminVerb.Sql.class, this::sql);
@@ -63,6 +70,79 @@ final class AdminVerbs {
 
     void transferLeadership(AdminVerb.TransferLeadership transfer, Firing firing) {
         move(transfer.range(), firing, HandOvers.What.LEADERSHIP, SimCluster::transferLeadership);
+    }
+
+    /** Complete when no replica is left on the nodes and their records say that they are gone. */
+    void decommission(AdminVerb.Decommission verb, Firing firing) {
+        List<Leaving> all = firing.nodes().stream()
+                .map(world.clusters()::node)
+                .filter(node -> node.id().isPresent())
+                .map(node -> new Leaving(
+                        world.clusters().of(node.name()), node.id().orElseThrow(), node.location()))
+                .toList();
+        firing.progress().awaits("replicas are left on a decommissioning node");
+        int[] left = {all.size()};
+        Runnable onEmpty = () -> {
+            if (--left[0] == 0) {
+                firing.progress().awaits("a decommissioning node is not drained and marked");
+                dismiss(all, firing.progress()::complete);
+            }
+        };
+        for (Leaving each : all) {
+            setMembership(
+                    each.cluster(),
+                    each.node(),
+                    Membership.DECOMMISSIONING,
+                    () -> waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty));
+        }
+    }
+
+    private record Leaving(SimCluster cluster, NodeId node, Location location) {}
+
+    /** One after the other, so that no client is sent from one that drains to the next. */
+    private void dismiss(List<Leaving> left, Runnable done) {
+        if (left.isEmpty()) {
+            done.run();
+            return;
+        }
+        Leaving first = left.get(0);
+        Runnable next = () -> {
+            first.location().decommissioned();
+            dismiss(left.subList(1, left.size()), done);
+        };
+        drain(
+                first.location().machine(),
+                first.node(),
+                () -> setMembership(
+                        first.cluster(), first.node(), Membership.DECOMMISSIONED, next));
+    }
+
+    /**
+     * So that it has no clients and no leases of descriptors. Source: docs/reference/operations.md
+     * §3.
+     */
+    private void drain(SimNode machine, NodeId node, Runnable next) {
+        if (!machine.isReady() || !machine.id().equals(Optional.of(node))) {
+            next.run();
+            return;
+        }
+        boolean[] isOver = {false};
+        Runnable once = () -> {
+            if (!isOver[0]) {
+                isOver[0] = true;
+                next.run();
+            }
+        };
+        machine.drain(DrainOptions.DEFAULT, outcome -> once.run());
+        world.simulation().after(DRAIN_NANOS, once);
+    }
+
+    private void setMembership(
+            SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
+        waiting.forOperatorsNode(
+                cluster,
+                again -> cluster.setMembership(
+                        node, membership, isStored -> (isStored ? stored : again).run()));
     }
 
     void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {

@@ -1,15 +1,11 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.base.id.ClusterVersion;
-import io.biplane.base.id.NodeId;
-import io.biplane.kvserver.liveness.Membership;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
-import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
-import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.SimNode.Location;
@@ -77,7 +73,6 @@ final class NodeVerbs {
         table.add(ProcessVerb.CrashSqlServer.class, this::crashTenant);
         table.add(ProcessVerb.AbandonTransaction.class, this::abandonTransaction);
         table.add(ProcessVerb.HostileClient.class, this::hostileClient);
-        table.add(AdminVerb.Decommission.class, this::decommission);
     }
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
@@ -273,43 +268,6 @@ final class NodeVerbs {
             return Optional.of(to.name() + " has a node already");
         }
         return taken.contains(from) ? Optional.empty() : Optional.of(from.name() + " has no node");
-    }
-
-    /** Complete when no replica is left on the nodes and their records say that they are gone. */
-    void decommission(AdminVerb.Decommission verb, Firing firing) {
-        List<SimNode> leaving =
-                nodes(firing).stream().filter(node -> node.id().isPresent()).toList();
-        firing.progress().awaits("replicas are left on a decommissioning node");
-        int[] left = {leaving.size()};
-        for (SimNode node : leaving) {
-            SimCluster cluster = world.clusters().of(node.name());
-            Location location = node.location();
-            decommission(cluster, node.id().orElseThrow(), () -> {
-                location.decommissioned();
-                left[0]--;
-                if (left[0] == 0) {
-                    firing.progress().complete();
-                }
-            });
-        }
-    }
-
-    private void decommission(SimCluster cluster, NodeId node, Runnable done) {
-        setMembership(
-                cluster,
-                node,
-                Membership.DECOMMISSIONING,
-                () -> waiting.until(
-                        () -> cluster.replicas(node) == 0,
-                        () -> setMembership(cluster, node, Membership.DECOMMISSIONED, done)));
-    }
-
-    private void setMembership(
-            SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
-        waiting.forOperatorsNode(
-                cluster,
-                again -> cluster.setMembership(
-                        node, membership, isStored -> (isStored ? stored : again).run()));
     }
 
     void upgrade(ProcessVerb.UpgradeBinary upgrade, Firing firing) {

@@ -90,7 +90,7 @@ public final class VerbKeys {
     public static final VerbShape DECOMMISSION = VerbShape.withShorthand(
             AdminVerb.Decommission.FACTS,
             "Takes a node out of the cluster for good: its replicas go elsewhere, then it is "
-                    + "decommissioned.",
+                    + "drained and decommissioned.",
             NODE);
 
     public static final VerbShape STOP = VerbShape.withShorthand(
