@@ -177,9 +177,10 @@ class DescriptorLeasesTest {
     void when_aTransactionWritesBeforeAndAfterAnIndexIsMade_then_itIsRefused() {
         seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'a')");
         seconds(changer, "CREATE INDEX by_v ON t (v)");
-        seconds(user, "INSERT INTO t VALUES (2, 'a')");
 
-        assertThat(user.execute("COMMIT").error().map(SqlError::code)).contains("40001");
+        assertThat(user.execute("INSERT INTO t VALUES (2, 'a')").error().map(SqlError::code))
+                .contains("40001");
+        assertThat(user.execute("COMMIT").commandTag()).isEqualTo("ROLLBACK");
     }
 
     /** The system's tables share a range with their descriptors. */
