@@ -206,10 +206,7 @@ class RouterCoreTest {
 
     @Test
     void when_a_late_answer_comes_after_the_write_was_sent_elsewhere_then_it_counts() {
-        router.learn(TABLE);
-        router.send(1, PUT);
-        RouterOutput.Route first = router.onlyRoute();
-        router.disconnected(1);
+        RouterOutput.Route first = writeThatIsGivenUp();
         assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(2));
         router.answer(first, DONE);
         assertThat(router.finished(1)).isEqualTo(DONE);
@@ -218,10 +215,7 @@ class RouterCoreTest {
     /** Seen to fail: the caller was told that nothing was done. */
     @Test
     void when_a_late_refusal_comes_while_the_write_is_elsewhere_then_that_one_is_waited_for() {
-        router.learn(TABLE);
-        router.send(1, PUT);
-        RouterOutput.Route first = router.onlyRoute();
-        router.disconnected(1);
+        RouterOutput.Route first = writeThatIsGivenUp();
         router.answer(first, new BatchReply.Unavailable("store full"));
         router.answer(router.onlyRoute(), DONE);
         assertThat(router.finished(1)).isEqualTo(DONE);
@@ -230,10 +224,7 @@ class RouterCoreTest {
     /** It was evaluated before the attempts whose outcome nobody knows. Seen to fail. */
     @Test
     void when_a_late_refusal_comes_in_a_pause_then_the_write_is_sent_again() {
-        router.learn(TABLE);
-        router.send(1, PUT);
-        RouterOutput.Route first = router.onlyRoute();
-        router.disconnected(1);
+        RouterOutput.Route first = writeThatIsGivenUp();
         router.answer(router.onlyRoute(), new BatchReply.Ambiguous("nobody here saw it applied"));
         router.answer(router.onlyRoute(), notLeaseHolder(Optional.empty()));
         router.answer(first, new BatchReply.ConditionFailed(KEY, Optional.empty()));
@@ -241,6 +232,15 @@ class RouterCoreTest {
         router.runToDeadline();
         router.answer(router.onlyRouteTo(TABLE), DONE);
         assertThat(router.finished(1)).isEqualTo(DONE);
+    }
+
+    /** The first attempt of a write, whose connection has ended. */
+    private RouterOutput.Route writeThatIsGivenUp() {
+        router.learn(TABLE);
+        router.send(1, PUT);
+        RouterOutput.Route first = router.onlyRoute();
+        router.disconnected(1);
+        return first;
     }
 
     /** The leaseholder may live, and evaluate what it was passed at any time. Seen to fail. */

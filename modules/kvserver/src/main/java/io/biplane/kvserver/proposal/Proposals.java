@@ -9,6 +9,7 @@ import io.biplane.kvserver.command.Trigger;
 import io.biplane.storage.engine.WriteBatch;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -166,7 +167,13 @@ public final class Proposals {
     /** Taken out before anybody is told: a waiter may propose. */
     private List<Waiter> take(Predicate<ReplicatedCommand> isOver) {
         List<Waiter> over = new ArrayList<>();
-        pending.values().removeIf(each -> isOver.test(each.command()) && over.add(each.waiter()));
+        for (Iterator<Pending> all = pending.values().iterator(); all.hasNext(); ) {
+            Pending each = all.next();
+            if (isOver.test(each.command())) {
+                all.remove();
+                over.add(each.waiter());
+            }
+        }
         return over;
     }
 

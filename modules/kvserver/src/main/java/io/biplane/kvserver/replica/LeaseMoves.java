@@ -242,19 +242,20 @@ final class LeaseMoves {
 
     /**
      * Hands the lease over though nobody has asked: when {@link BuggifyPoint#LEASE_MOVES} fires,
-     * and to the leader when this replica is to leave. Raft lets such a one not be made leader, and
-     * only a leader with the lease finishes a change of members.
+     * and to the leader when this replica is to leave. Raft transfers no leadership to an outgoing
+     * voter, and only a leader with the lease finishes a change of members.
      */
     void moveUnasked(Timestamp readSummary) {
         if (!leasing.holds()) {
             return;
         }
         if (!group.core().isLeader() && isToLeave()) {
-            group.leaderNode()
-                    .filter(leader -> !isProposing && leasing.maySatisfy())
-                    .flatMap(leader ->
-                            leaseObstacle(leader).isEmpty() ? Optional.of(leader) : nextHolder())
-                    .ifPresent(node -> transfer(node, readSummary));
+            Optional<NodeId> leader = group.leaderNode();
+            if (leader.isPresent() && !isProposing && leasing.maySatisfy()) {
+                leader.filter(node -> leaseObstacle(node).isEmpty())
+                        .or(this::nextHolder)
+                        .ifPresent(node -> transfer(node, readSummary));
+            }
         } else if (Buggify.at(BuggifyPoint.LEASE_MOVES)) {
             nextHolder().ifPresent(node -> transfer(node, readSummary));
         }

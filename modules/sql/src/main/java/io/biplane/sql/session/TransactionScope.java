@@ -54,9 +54,14 @@ final class TransactionScope {
                 atFirst = catalog.filter(all -> tables.stream().allMatch(all::isCurrent));
             }
             for (TableDescriptor table : tables) {
-                TableDescriptor known =
-                        table.isSystem() ? table : used.putIfAbsent(table.name(), table);
-                if (known == null ? !isFirst && !wasSoAtFirst(table) : !isSame(known, table)) {
+                if (table.isSystem()) {
+                    continue;
+                }
+                TableDescriptor known = used.putIfAbsent(table.name(), table);
+                boolean isAsKnown = known == null
+                        ? isFirst || wasSoAtFirst(table)
+                        : known.id() == table.id() && known.version() == table.version();
+                if (!isAsKnown) {
                     return false;
                 }
             }
@@ -65,14 +70,10 @@ final class TransactionScope {
 
         /** One that was made since is read as it was then, unless by an index. */
         private boolean wasSoAtFirst(TableDescriptor table) {
-            return atFirst.map(all -> all.table(table.name())
-                            .map(known -> isSame(known, table))
-                            .orElse(table.indexes().isEmpty()))
-                    .orElse(false);
-        }
-
-        private static boolean isSame(TableDescriptor one, TableDescriptor other) {
-            return one.id() == other.id() && one.version() == other.version();
+            return atFirst.filter(all -> all.table(table.name()).isPresent()
+                            ? all.isCurrent(table)
+                            : table.indexes().isEmpty())
+                    .isPresent();
         }
     }
 

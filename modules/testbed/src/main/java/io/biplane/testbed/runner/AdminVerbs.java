@@ -72,7 +72,10 @@ final class AdminVerbs {
         move(transfer.range(), firing, HandOvers.What.LEADERSHIP, SimCluster::transferLeadership);
     }
 
-    /** Complete when no replica is left on the nodes and their records say that they are gone. */
+    /**
+     * Complete when the records of all nodes say that they are gone. None is drained or marked
+     * while any has a replica.
+     */
     void decommission(AdminVerb.Decommission verb, Firing firing) {
         List<Leaving> all = firing.nodes().stream()
                 .map(world.clusters()::node)
@@ -99,7 +102,7 @@ final class AdminVerbs {
 
     private record Leaving(SimCluster cluster, NodeId node, Location location) {}
 
-    /** One after the other, so that no client is sent from one that drains to the next. */
+    /** One after the other. The balancer may still name one that was drained just before. */
     private void dismiss(List<Leaving> left, Runnable done) {
         if (left.isEmpty()) {
             done.run();

@@ -151,7 +151,7 @@ public final class HistoryChecks {
     public static Finding bankTotal(List<HistoryEvent> events, int accounts, long total) {
         long reads = 0;
         for (HistoryEvent event : events) {
-            boolean readsAll = event.f().equals("balance") || event.f().equals("read-final");
+            boolean readsAll = event.f().equals("balance") || event.f().equals(FinalRead.NAME);
             if (!readsAll || event.type() != HistoryEvent.Type.OK) {
                 continue;
             }

@@ -59,7 +59,7 @@ public final class Isolation {
     }
 
     private static CheckedHistory of(List<HistoryEvent> history) {
-        return CheckedHistory.of(history, new TreeSet<>(List.of("txn", "read-final")));
+        return CheckedHistory.of(history, new TreeSet<>(List.of("txn", FinalRead.NAME)));
     }
 
     private static Finding find(CheckedHistory checked, List<Operation> operations, Level level) {

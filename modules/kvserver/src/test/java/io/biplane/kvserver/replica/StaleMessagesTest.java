@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What arrives when its time is long over does no harm (docs/decisions/0356). */
-class LateWordsTest {
+class StaleMessagesTest {
     private static final Key KEY = KvCluster.key(1, 7);
 
     @Test
