@@ -130,9 +130,12 @@ final class Dispatch {
     }
 
     private boolean isWithheld(RaftMessage message, long nowNanos) {
-        boolean asksForVote = message instanceof PreVoteRequest
-                || (message instanceof VoteRequest request && !request.isTransfer());
-        return asksForVote && s.elections.isVoteWithheld(message.from(), nowNanos);
+        if (message instanceof PreVoteRequest request) {
+            return s.elections.isVoteWithheld(request.from(), request.lastLogTerm(), nowNanos);
+        }
+        return message instanceof VoteRequest request
+                && !request.isTransfer()
+                && s.elections.isVoteWithheld(request.from(), request.lastLogTerm(), nowNanos);
     }
 
     /** Who leads the message's term, if the message proves it. */
@@ -144,13 +147,14 @@ final class Dispatch {
         return isFromLeader ? message.from() : ReplicaId.NONE;
     }
 
-    /** Whether somebody led the message's term, or its candidate has a leader's blessing. */
-    private static boolean provesLeader(RaftMessage message) {
+    /** Whether somebody led a term after this replica's, or a candidate has a leader's blessing. */
+    private boolean provesLeader(RaftMessage message) {
         return !leaderBehind(message).isNone()
                 || message instanceof TimeoutNow
                 || message instanceof ReadIndexReply
                 || message instanceof Defortify
-                || (message instanceof VoteRequest request && request.isTransfer());
+                || (message instanceof VoteRequest request
+                        && (request.isTransfer() || request.lastLogTerm() > s.term));
     }
 
     /**

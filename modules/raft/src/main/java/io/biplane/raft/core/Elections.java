@@ -152,9 +152,12 @@ final class Elections {
     /**
      * Whether a vote is withheld to protect a leader that was heard of, is supported, or may hold a
      * lease.
+     *
+     * @param lastLogTerm the candidate's. One after this replica's term shows that the supported
+     *     leader has had a successor; it has stopped releasing those that promised to it then
      */
-    boolean isVoteWithheld(ReplicaId candidate, long nowNanos) {
-        if (s.fortification.isSupportingOtherThan(candidate)) {
+    boolean isVoteWithheld(ReplicaId candidate, long lastLogTerm, long nowNanos) {
+        if (lastLogTerm <= s.term && s.fortification.isSupportingOtherThan(candidate)) {
             return true;
         }
         if (nowNanos < s.votesRefusedUntilNanos) {

@@ -111,7 +111,7 @@ final class Memberships {
             return;
         }
         if (s.transfers.isUnderWay() && !configuration.isVoter(s.transfers.target())) {
-            s.transfers.forget();
+            s.transfers.onTargetRemoved();
         }
         s.replication.maybeCommit();
         for (int i = 0; i < s.tracker.size(); i++) {

@@ -146,7 +146,10 @@ final class Outbox {
                     .snapshot()
                     .ifPresent(snapshot -> state.log.snapshotStable(snapshot.index()));
             durableTerm = done.write().hardState().term();
-            state.log.stableTo(done.lastIndex(), done.lastTerm());
+            // A later write may overwrite entries that a third leader has put back since.
+            if (outstanding.isEmpty() || durableTerm == state.term) {
+                state.log.stableTo(done.lastIndex(), done.lastTerm());
+            }
             state.observer.durable(done.write().hardState(), done.lastIndex(), done.lastTerm());
             for (RaftMessage message : done.messages()) {
                 if (message.to().is(state.self)) {

@@ -91,11 +91,22 @@ final class Transfers {
             return;
         }
         forget();
-        boolean hasLeases = s.config.features().fortification()
-                || s.config.features().readMode() == ReadMode.LEASE;
-        if (hasLeases && hasOrderedInTerm()) {
+        if (areLeasesVoid()) {
             s.roles.resign(nowNanos);
             s.elections.standAgain(nowNanos);
+        }
+    }
+
+    private boolean areLeasesVoid() {
+        boolean hasLeases = s.config.features().fortification()
+                || s.config.features().readMode() == ReadMode.LEASE;
+        return hasLeases && hasOrderedInTerm();
+    }
+
+    /** The target is no voter any more. A leader that needs a new term waits for its deadline. */
+    void onTargetRemoved() {
+        if (!areLeasesVoid()) {
+            forget();
         }
     }
 

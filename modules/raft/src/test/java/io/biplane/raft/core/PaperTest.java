@@ -394,4 +394,22 @@ class PaperTest {
         assertThat(sent).hasSize(1);
         assertThat(sent.get(0).entries()).hasSize(3);
     }
+
+    // §3.8: an entry is persisted before it counts. Here the disk is about to get another one.
+    @Test
+    void when_anEntryIsOverwrittenAndPutBack_then_itsFirstWriteDoesNotMakeItStable() {
+        OneReplica replica = OneReplica.fresh(5);
+        RaftCore core = replica.core;
+        core.step(append(1, 0, 0, 0, 1), 0);
+        long first = core.takeWrite().number();
+        core.step(append(2, 0, 0, 0, 2), 0);
+        core.takeWrite();
+        core.step(append(3, 0, 0, 1, 1), 0);
+
+        core.persisted(first, 0);
+        assertThat(core.takeReady(0).toApply()).isEmpty();
+
+        core.persisted(core.takeWrite().number(), 0);
+        assertThat(core.takeReady(0).toApply()).hasSize(1);
+    }
 }

@@ -76,6 +76,31 @@ class LeaderSupportTest {
                 .isPresent();
     }
 
+    /** Replica 3 promises to 1, and is away while 2 takes over and swaps 1 for 4. */
+    @Test
+    void when_aReplicaIsBoundToALeaderThatHadASuccessor_then_itVotes() {
+        tell("group voters=1,2,3 base=10 fortified=on");
+        for (String pair : List.of("2 1", "3 1", "1 2", "4 2", "3 4")) {
+            tell("support " + pair + " 1 1000s");
+        }
+        tell("campaign 1", "stabilize", "crash 3", "transfer 1 2", "stabilize");
+        tell("node 4", "change 2 ~4", "stabilize", "change 2 +4 -1", "stabilize", "run 5s");
+
+        tell("crash 2", "support 4 2 1 0s", "drop", "restart 3", "run 20s");
+
+        assertThat(isLeased(stage.actor(4).core)).isTrue();
+    }
+
+    @Test
+    void when_theTargetOfALostOrderIsRemoved_then_theLeaderGetsItsLeaseBack() {
+        tell("group voters=1,2,3 fortified=on", "support 2 1 1 1000s", "support 3 1 1 1000s");
+        tell("campaign 1", "stabilize", "change 1 -3", "transfer 1 3");
+
+        tell("deliver from=1 to=3", "deliver from=3 to=1", "drop kind=TimeoutNow", "run 20s");
+
+        assertThat(isLeased(stage.actor(1).core)).isTrue();
+    }
+
     /** A replica that is bound and told to campaign would give its own vote to itself. */
     @Test
     void when_aBoundReplicaIsToldToCampaign_then_itDoesNot() {
