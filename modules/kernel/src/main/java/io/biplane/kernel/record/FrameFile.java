@@ -74,10 +74,7 @@ public final class FrameFile {
         Found found = Found.in(content.get());
         Extent extent = found.extent;
         if (extent.lengthBytes() == 0 || extent.lengthBytes() < extent.durableBytes()) {
-            throw new DamagedStoreException(
-                    name,
-                    "no whole record in its place at byte " + extent.lengthBytes() + " of "
-                            + content.get().length);
+            throw damaged(name, extent, content.get());
         }
         FrameFile opened = new FrameFile(name, file, extent);
         if (extent.lengthBytes() < content.get().length) {
@@ -85,6 +82,32 @@ public final class FrameFile {
         }
         found.bodies.forEach(visitor);
         return opened;
+    }
+
+    /**
+     * Reads a file that was synced behind its last mark, so that it cannot end torn.
+     *
+     * @param visitor is shown its bodies, in order
+     * @throws DamagedStoreException when it is not there, or does not end with a mark of all its
+     *     records
+     */
+    public static void readSealed(String name, AppendFile file, Consumer<byte[]> visitor) {
+        byte[] content = file.content().orElse(new byte[0]);
+        Found found = Found.in(content);
+        Extent extent = found.extent;
+        if (content.length == 0
+                || extent.lengthBytes() < content.length
+                || extent.toldBytes() < extent.bodiesEnd()) {
+            throw damaged(name, extent, content);
+        }
+        found.bodies.forEach(visitor);
+    }
+
+    private static DamagedStoreException damaged(String name, Extent whole, byte[] content) {
+        return new DamagedStoreException(
+                name,
+                "no whole record in its place at byte " + whole.lengthBytes() + " of "
+                        + content.length);
     }
 
     /** What is whole from the file's beginning on, and how much of it was durable. */

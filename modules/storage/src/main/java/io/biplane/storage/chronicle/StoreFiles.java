@@ -17,8 +17,8 @@ import java.util.function.Function;
  * The files of one store: the log, which is the truth; the map, which is its index and holds the
  * values; the state, which says whether the map may be trusted; the lock.
  *
- * <p>A map that was not closed in order is made anew from the log: what the operating system wrote
- * of it before a loss of power is a mixture of instants.
+ * <p>A map that is gone, or was not closed in order, is made anew from the log: what the operating
+ * system wrote of it before a loss of power is a mixture of instants.
  */
 final class StoreFiles {
     private final Path directory;
@@ -59,7 +59,11 @@ final class StoreFiles {
         Path path = directory.resolve(name + ".state");
         ForcedFile state = new ForcedFile(calls, path);
         Optional<FileState> before = FileState.read(state, path);
-        FileState found = before.orElseGet(() -> new FileState(sizing, 0, false));
+        Path map = directory.resolve(name + ".map");
+        boolean hasMap = Files.exists(map) && Files.size(map) > 0;
+        FileState found = before.filter(known -> hasMap)
+                .orElseGet(() ->
+                        new FileState(before.map(FileState::sizing).orElse(sizing), 0, false));
         new FileState(found.sizing(), 0, false).write(state);
         StoreFiles files = new StoreFiles(
                 directory, name, calls, lock, found, before.isPresent() && !found.clean());
@@ -118,7 +122,7 @@ final class StoreFiles {
     /** The map is closed: forces it, notes that it may be trusted, and lets others in. */
     void closeInOrder() {
         try {
-            log.force();
+            log.seal();
             try (FileChannel channel = FileChannel.open(map(), StandardOpenOption.WRITE)) {
                 channel.force(true);
             }

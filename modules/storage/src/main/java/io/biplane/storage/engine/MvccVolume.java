@@ -8,6 +8,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.Damageable;
 import io.biplane.kernel.disk.Disposable;
+import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.storage.cache.Block;
 import io.biplane.storage.cache.BlockCache;
 
@@ -119,6 +120,7 @@ final class MvccVolume implements Damageable, Disposable {
      *
      * @return the way back
      * @throws StoreFullException when they do not fit; all is as before then
+     * @throws DamagedStoreException when one of them meets a damaged version; likewise
      */
     UndoLog apply(WriteBatch batch) {
         UndoLog undo = new UndoLog();
@@ -128,7 +130,7 @@ final class MvccVolume implements Damageable, Disposable {
             for (int i = 0; i < operations.size(); i++) {
                 perform(operations.get(i), undo, false);
             }
-        } catch (StoreFullException | InvariantViolation failure) {
+        } catch (StoreFullException | DamagedStoreException | InvariantViolation failure) {
             undo.run(this);
             throw failure;
         } finally {
@@ -291,7 +293,12 @@ final class MvccVolume implements Damageable, Disposable {
     void takeBack(UndoLog.Step step) {
         UndoLog unused = new UndoLog();
         if (step instanceof UndoLog.Added added) {
-            remove(added.key(), added.at(), unused);
+            // Without a look at the value, which may have been damaged since.
+            VersionChain chain = versions.get(added.key());
+            drop(chain, chain.indexOf(added.at()));
+            if (chain.count() == 0) {
+                versions.remove(added.key());
+            }
         } else if (step instanceof UndoLog.Removed removed) {
             put(removed.version(), unused, false);
         } else if (step instanceof UndoLog.Local local && local.before().isPresent()) {

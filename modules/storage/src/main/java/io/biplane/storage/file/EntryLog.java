@@ -24,6 +24,9 @@ import java.util.function.Function;
  * goes. So no change that an older file needs is ever dropped. Source: Rosenblum and Ousterhout,
  * "The Design and Implementation of a Log-Structured File System" (SOSP 1991), section 3.
  *
+ * <p>After a call to the files has failed, all later changes and forces fail: see
+ * {@link FailStopCalls}.
+ *
  * <p>Changes are made by one thread at a time; {@link #force} may run beside them on another.
  */
 public final class EntryLog implements AutoCloseable {
@@ -70,7 +73,7 @@ public final class EntryLog implements AutoCloseable {
     }
 
     private EntryLog(FileCalls calls, Path directory, String name, int segmentBytes) {
-        this.calls = calls;
+        this.calls = new FailStopCalls(calls);
         this.directory = directory;
         this.prefix = name + ".log.";
         this.segmentBytes = segmentBytes;
@@ -91,21 +94,29 @@ public final class EntryLog implements AutoCloseable {
             throws IOException {
         EntryLog log = new EntryLog(calls, directory, name, segmentBytes);
         List<Long> numbers = log.numbers();
+        long next = numbers.isEmpty() ? 1 : numbers.get(numbers.size() - 1) + 1;
         for (long number : numbers) {
             // Only the last may end torn: the others were sealed before the next was begun.
-            Segment segment = log.open(number, body -> decode(body, replay));
-            log.seal(segment);
+            if (number < next - 1) {
+                log.readSealed(number, replay);
+            } else {
+                seal(log.open(number, body -> decode(body, replay)));
+            }
+            log.countFull(number);
         }
-        log.begin(numbers.isEmpty() ? 1 : numbers.get(numbers.size() - 1) + 1);
+        log.begin(next);
         return log;
     }
 
-    /** Opens the log for further changes, without a look at what is in it. */
+    /**
+     * Opens a log that was {@link #seal() sealed} for further changes, without a look at what is in
+     * it.
+     */
     public static EntryLog append(FileCalls calls, Path directory, String name) throws IOException {
         EntryLog log = new EntryLog(calls, directory, name, SEGMENT_BYTES);
         long next = 1;
         for (long number : log.numbers()) {
-            log.countFull(number, Files.size(log.path(number)));
+            log.countFull(number);
             next = number + 1;
         }
         log.begin(next);
@@ -143,15 +154,25 @@ public final class EntryLog implements AutoCloseable {
         last = open(number, unused -> {});
     }
 
+    private void readSealed(long number, Replay replay) {
+        FrameFile.readSealed(
+                prefix + number, new ForcedFile(calls, path(number)), body -> decode(body, replay));
+    }
+
     /** Forces a file and notes in it that all of it is durable: from now on a gap is damage. */
-    private void seal(Segment segment) throws IOException {
+    private static void seal(Segment segment) throws IOException {
         if (segment.frames().hasNews()) {
             FrameFile.Point end = segment.frames().point();
             segment.file().force();
             segment.frames().onSynced(end);
-            segment.file().force();
         }
-        countFull(segment.number(), segment.frames().lengthBytes());
+        // Also without news: the mark of the last force is not durable itself.
+        segment.file().force();
+    }
+
+    /** Makes the last file ready for another to follow it. */
+    public synchronized void seal() throws IOException {
+        seal(last);
     }
 
     /** Notes that an entry has this value now. */
@@ -199,6 +220,7 @@ public final class EntryLog implements AutoCloseable {
             if (isFull) {
                 synchronized (this) {
                     seal(last);
+                    countFull(last.number());
                     begin(last.number() + 1);
                 }
             }
@@ -218,8 +240,8 @@ public final class EntryLog implements AutoCloseable {
         return fullBytes > OLD_FACTOR * Math.max(liveBytes, segmentBytes);
     }
 
-    private void countFull(long number, long lengthBytes) {
-        long counted = Math.max(lengthBytes, segmentBytes / SHORT_PART);
+    private void countFull(long number) throws IOException {
+        long counted = Math.max(Files.size(path(number)), segmentBytes / SHORT_PART);
         full.put(number, counted);
         fullBytes += counted;
     }
@@ -227,19 +249,17 @@ public final class EntryLog implements AutoCloseable {
     private void clean(long number, Function<byte[], Optional<byte[]>> entries) throws IOException {
         // A file may have an entry many times; one more record of it is enough.
         TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
-        open(
-                number,
-                body -> decode(body, new Replay() {
-                    @Override
-                    public void put(byte[] key, byte[] unused) {
-                        keys.add(key);
-                    }
+        readSealed(number, new Replay() {
+            @Override
+            public void put(byte[] key, byte[] unused) {
+                keys.add(key);
+            }
 
-                    @Override
-                    public void remove(byte[] key) {
-                        // no older file has it
-                    }
-                }));
+            @Override
+            public void remove(byte[] key) {
+                // no older file has it
+            }
+        });
         keys.forEach(key -> entries.apply(key).ifPresent(value -> put(key, value)));
         force();
         calls.delete(path(number));

@@ -73,6 +73,16 @@ class ChronicleFileEngineTest extends EngineContract {
         assertThat(engine.statistics(ALL, at(20)).keys()).isEqualTo(3);
     }
 
+    @Test
+    void when_theMapIsGoneAfterACloseInOrder_then_itIsMadeAnew() throws Exception {
+        put("a", 10, "x");
+        engine.close();
+        Files.delete(directories.get(disk).resolve("engine.map"));
+
+        engine = open(disk);
+        assertThat(seen("a", 10)).isEqualTo("x");
+    }
+
     /** Does the first {@code done} operations as the engine does, then stops. */
     private void leaveHalfDone(WriteBatch batch, int done) {
         var entries = io.biplane.storage.chronicle.ChronicleEntries.inFile(

@@ -524,6 +524,27 @@ abstract class EngineContract {
         assertThatThrownBy(() -> engine.checksum(ALL)).isInstanceOf(DamagedStoreException.class);
     }
 
+    @Test
+    void when_aBatchMeetsADamagedVersion_then_nothingOfItStays() {
+        put("m", 10, "damaged");
+        volume().damage(Damage.BIT_ROT, new SimRandom(1, "rot"));
+        put("a", 10, "sound");
+
+        assertThatThrownBy(() -> engine.apply(WriteBatch.builder().clear(ALL).build()))
+                .isInstanceOf(DamagedStoreException.class);
+        assertThat(seen("a", 10)).isEqualTo("sound");
+    }
+
+    @Test
+    void when_powerIsLostBeforeADamagedVersionWasSynced_then_itIsGone() {
+        put("a", 10, "older");
+        volume().damage(Damage.BIT_ROT, new SimRandom(1, "rot"));
+
+        disk.powerOff();
+        reopen();
+        assertThat(allVersions()).isEmpty();
+    }
+
     private MvccVolume volume() {
         return ((MvccEngine) engine).volume();
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Power is lost behind every single call that a log has made, with any of the writes that were not
@@ -198,10 +200,28 @@ class EntryLogCrashTest {
         Files.write(middle, rotten);
         assertThatThrownBy(() -> new Store(new OpenFiles(), directory))
                 .isInstanceOf(DamagedStoreException.class);
+        Files.write(middle, Arrays.copyOf(sound, sound.length / 2));
+        assertThatThrownBy(() -> new Store(new OpenFiles(), directory))
+                .isInstanceOf(DamagedStoreException.class);
         Files.delete(middle);
         assertThatThrownBy(() -> new Store(new OpenFiles(), directory))
                 .isInstanceOf(DamagedStoreException.class);
         Files.write(middle, sound);
         assertThat(new Store(new OpenFiles(), directory).state()).isEqualTo(store.state());
+    }
+
+    @Test
+    void when_anyCallFailsOnce_then_noLaterForceSucceeds() throws IOException {
+        for (int passed = 0; passed < 40; passed++) {
+            RecordedCalls calls = new RecordedCalls();
+            Store store = new Store(calls, Files.createDirectories(folder.resolve("f" + passed)));
+            SimRandom random = new SimRandom(4, "entry-log");
+            calls.failOnceAfter(passed);
+
+            assertThatThrownBy(() -> IntStream.range(0, 60).forEach(step -> store.change(random)))
+                    .isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(store.log::force).hasMessageContaining("opened again");
+            store.log.close();
+        }
     }
 }

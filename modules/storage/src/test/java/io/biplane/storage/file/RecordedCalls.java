@@ -24,6 +24,9 @@ public final class RecordedCalls implements FileCalls {
     private final FileCalls real = new OpenFiles();
     private final List<Call> calls = new ArrayList<>();
 
+    /** Which call fails, counted from 0. */
+    private int failing = -1;
+
     private sealed interface Call {}
 
     private record Write(String file, long at, byte[] bytes) implements Call {}
@@ -58,8 +61,16 @@ public final class RecordedCalls implements FileCalls {
         return calls.size();
     }
 
-    private synchronized void add(Call call) {
+    /** Has one call fail, after so many others. */
+    public synchronized void failOnceAfter(int passed) {
+        failing = calls.size() + passed;
+    }
+
+    private synchronized void add(Call call) throws IOException {
         calls.add(call);
+        if (calls.size() - 1 == failing) {
+            throw new IOException("Input/output error");
+        }
     }
 
     @Override
@@ -86,7 +97,7 @@ public final class RecordedCalls implements FileCalls {
     }
 
     @Override
-    public void forceDirectory(Path directory) {
+    public void forceDirectory(Path directory) throws IOException {
         add(new ForceDirectory());
     }
 
