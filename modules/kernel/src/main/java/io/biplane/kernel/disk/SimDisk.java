@@ -44,6 +44,8 @@ public final class SimDisk {
     private final Map<String, Object> volumes = new LinkedHashMap<>();
     private final ArrayDeque<Change> unsynced = new ArrayDeque<>();
     private final List<Operation> held = new ArrayList<>();
+    /** Syncs that are not over, oldest first. */
+    private final ArrayDeque<AskedSync> asked = new ArrayDeque<>();
 
     /** The disk's own speed, without any fault. */
     private DeviceSpec device;
@@ -94,6 +96,8 @@ public final class SimDisk {
 
     private record Change(String volume, long growthBytes, SimulatedVolumes.Undo undo) {}
 
+    private record AskedSync(LoopProcess process, SyncListener listener, long coversCount) {}
+
     /** The volume of that name, made when missing. */
     @SuppressWarnings("unchecked")
     <V> V volume(String name, Supplier<V> create) {
@@ -116,7 +120,8 @@ public final class SimDisk {
     }
 
     void sync(LoopProcess process, SyncListener listener, long coversCount) {
-        submit(new Sync(process, listener, coversCount));
+        asked.addLast(new AskedSync(process, listener, coversCount));
+        submit(new Sync());
     }
 
     void transfer(LoopProcess process, long bytes, Runnable done) {
@@ -144,18 +149,13 @@ public final class SimDisk {
 
     /** Something the device does for a process. */
     private abstract class Operation extends SimEvent {
-        private final LoopProcess process;
         private final int begunInPowerCycle = powerCycle;
-
-        Operation(LoopProcess process) {
-            this.process = process;
-        }
 
         /** The device takes it in; {@link #done} comes when it is through. */
         abstract void begin();
 
-        /** It is through; what the process is told. */
-        abstract Runnable done();
+        /** It is through. */
+        abstract void done();
 
         @Override
         public void fire() {
@@ -166,23 +166,21 @@ public final class SimDisk {
                 held.add(this);
                 return;
             }
-            Runnable told = done();
-            if (process.isAlive()) {
-                loop.ready(process, told);
-            }
+            done();
         }
     }
 
-    private final class Sync extends Operation {
-        private final SyncListener listener;
-        private final long coversCount;
-
-        Sync(LoopProcess process, SyncListener listener, long coversCount) {
-            super(process);
-            this.listener = listener;
-            this.coversCount = coversCount;
+    private void tell(LoopProcess process, Runnable told) {
+        if (process.isAlive()) {
+            loop.ready(process, told);
         }
+    }
 
+    /**
+     * A stall may let a later one get through first; whichever does ends the oldest that was asked
+     * for.
+     */
+    private final class Sync extends Operation {
         @Override
         void begin() {
             long at = queue.takeSync(loop.nowNanos(), device) + drawLatency();
@@ -191,22 +189,24 @@ public final class SimDisk {
         }
 
         @Override
-        Runnable done() {
+        void done() {
+            AskedSync oldest = asked.removeFirst();
             if (!failingSyncs && !losingSyncs) {
-                makeDurable(coversCount);
+                makeDurable(oldest.coversCount());
             }
             SyncOutcome outcome = failingSyncs ? SyncOutcome.FAILED : SyncOutcome.SYNCED;
-            return () -> listener.onSync(outcome);
+            tell(oldest.process(), () -> oldest.listener().onSync(outcome));
         }
     }
 
     /** What goes to or comes from files that no sync is waited for. */
     private final class Transfer extends Operation {
+        private final LoopProcess process;
         private final long bytes;
         private final Runnable done;
 
         Transfer(LoopProcess process, long bytes, Runnable done) {
-            super(process);
+            this.process = process;
             this.bytes = bytes;
             this.done = done;
         }
@@ -218,8 +218,8 @@ public final class SimDisk {
         }
 
         @Override
-        Runnable done() {
-            return done;
+        void done() {
+            tell(process, done);
         }
     }
 
@@ -237,6 +237,7 @@ public final class SimDisk {
     public void powerLost() {
         powerCycle++;
         held.clear();
+        asked.clear();
         queue.clear(loop.nowNanos());
         Map<String, Integer> toUndo = drawLosses();
         int kept = 0;
@@ -281,6 +282,7 @@ public final class SimDisk {
         durableCount = changeCount;
         usedBytes = 0;
         queue.clear(loop.nowNanos());
+        asked.clear();
         powerCycle++;
     }
 

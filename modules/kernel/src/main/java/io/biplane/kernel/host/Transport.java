@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A process's hand on the network: messages to named services on other hosts, in order per pair of
- * hosts, at most once. What the network loses is sent again until the connection breaks. A host
- * with a connection for each session keeps the order only of what goes to one actor.
+ * A process's hand on the network: messages to named services on other hosts, in order per
+ * connection, at most once; what was on its way when one ended may come behind the words of the
+ * next. What the network loses is sent again until the connection breaks. A host with a connection
+ * for each session keeps the order only of what goes to one actor.
  *
  * <p>An {@link ActorRef} of another host, received in a message as a {@code replyTo}, may simply be
  * told: the runtime routes it over the same simulated links, with the same faults. It is bound to

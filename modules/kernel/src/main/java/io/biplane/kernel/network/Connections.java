@@ -11,6 +11,7 @@ import io.biplane.kernel.host.Transport.Sessions;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.wire.WireWriter;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -162,10 +163,16 @@ final class Connections {
         reader.peerLost(new PeerLost(other.name(), service, mayLive, told));
     }
 
-    /** A process died while its machine stays up: every peer it spoke with gets a reset. */
+    /**
+     * A process died while its machine stays up: every peer it spoke with gets a reset, unless
+     * their connection was forgotten on the way.
+     */
     void processDied(Peer dead) {
         for (Peer contact : dead.takeContacts()) {
-            if (contact != null && contact.isAlive() && contact.isConnectedTo(dead)) {
+            if (contact != null
+                    && contact.isAlive()
+                    && contact.isConnectedTo(dead)
+                    && !network.link(dead.endpoint(), contact.endpoint()).isForgotten()) {
                 network.send(Packet.Lost.ofConnection(network, dead, contact));
             }
         }
@@ -202,11 +209,17 @@ final class Connections {
     void forgetBetween(TreeSet<String> left, TreeSet<String> right) {
         String groups = String.join(",", left) + "|" + String.join(",", right);
         network.loop().trace().fault(network.loop().nowNanos(), "", "network.forget", groups);
+        List<Link> across = new ArrayList<>();
         network.forEachLink(link -> {
             if (link.isAcross(left, right)) {
-                link.forget();
+                across.add(link);
             }
         });
+        for (Link link : across) {
+            link.forget();
+            // The way back is of the same connection, also when it has carried nothing yet.
+            network.link(link.to(), link.from()).forget();
+        }
     }
 
     /** What {@code from} sent to {@code to} was not acknowledged in time, and is lost. */

@@ -163,7 +163,7 @@ final class Link {
     void forget() {
         if (isPerSession()) {
             sessions.values().forEach(TcpSender::forget);
-        } else {
+        } else if (from.process().flatMap(sender -> sender.contact(to)).isPresent()) {
             tcp.forget();
         }
     }

@@ -144,6 +144,17 @@ class DiskTest {
     }
 
     @Test
+    void when_aStallCatchesASync_then_itStillEndsBeforeTheNext() {
+        host.boot(services ->
+                Actors.onText(text -> services.disk().sync(outcome -> outcomes.add(text))));
+        tell("first");
+        simulation.at(1 * MS, () -> host.begin(new HostFault.DiskStall()).until(100 * MS));
+        simulation.at(1 * MS + 1, () -> tell("second"));
+        simulation.runUntil(200 * MS);
+        assertThat(outcomes).containsExactly("first", "second");
+    }
+
+    @Test
     void when_syncsFail_then_theCallerIsToldAndNothingIsDurable() {
         boot();
         ActiveFault failing = host.begin(new HostFault.FailingSyncs());

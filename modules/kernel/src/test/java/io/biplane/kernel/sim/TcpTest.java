@@ -114,15 +114,39 @@ class TcpTest {
     /** Both ends take it for standing; the one that sends finds out after its own time. */
     @Test
     void when_aFirewallForgetsTheConnection_then_whatIsSentVanishes_untilThereIsANewOne() {
-        simulation.at(
-                1_000 * MS,
-                () -> simulation.network().forgetConnections(List.of("n1"), List.of("n2")));
+        forgetAt(1_000);
         sendAt(2_000, "lost");
         sendAt(12_500, "over the next one");
         simulation.runUntil(20 * SECONDS);
         assertThat(arrived).containsExactly("over the next one");
         assertThat(atMillis).containsExactly(12_505L);
         assertThat(told).containsExactly("n1@12000", "n2@12505");
+    }
+
+    private void forgetAt(long atMs) {
+        simulation.at(
+                atMs * MS,
+                () -> simulation.network().forgetConnections(List.of("n1"), List.of("n2")));
+    }
+
+    @Test
+    void when_aProcessDiesBehindAForgottenConnection_then_itsResetVanishesToo() {
+        forgetAt(1_000);
+        simulation.at(2_000 * MS, n2::kill);
+        sendAt(3_000, "lost");
+        simulation.runUntil(20 * SECONDS);
+        assertThat(told).containsExactly("n1@13000");
+    }
+
+    @Test
+    void when_noConnectionStands_then_aFirewallHasNoneToForget() {
+        simulation.at(500 * MS, n2::kill);
+        forgetAt(1_000);
+        simulation.at(2_000 * MS, () -> n2.boot(services -> peer(services, "n1")));
+        sendAt(3_000, "there");
+        simulation.at(4_000 * MS, () -> Actors.tell(n2, "back"));
+        simulation.runUntil(20 * SECONDS);
+        assertThat(atMillis).containsExactly(3_005L, 4_005L);
     }
 
     @Test
@@ -139,9 +163,7 @@ class TcpTest {
     @Test
     void when_aFirewallForgetsSessions_then_aNewConnectionPasses() {
         simulation.network().endpoint("n1").connectPerSession();
-        simulation.at(
-                1_000 * MS,
-                () -> simulation.network().forgetConnections(List.of("n1"), List.of("n2")));
+        forgetAt(1_000);
         sendAt(2_000, "new");
         simulation.runUntil(3 * SECONDS);
         assertThat(atMillis).containsExactly(2_005L);
