@@ -33,7 +33,8 @@ public @interface ExpectedToFail {
 
     /**
      * Words that the failure has, so that no other one passes for it: the name of a check, or some
-     * of an assertion's message. Empty: any.
+     * of an assertion's message. Each check under {@code always} that is broken has to have one of
+     * them too. None: any.
      */
-    String saying() default "";
+    String[] saying() default {};
 }

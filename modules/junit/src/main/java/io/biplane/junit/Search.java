@@ -15,6 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,8 +34,10 @@ final class Search {
     private final Claims claims = new Claims();
     /** Seeds of the corpus as it was before. */
     private final List<Long> kept;
-    /** The seeds that failed, in their order; none before it has run. */
-    private List<Found> failed = List.of();
+    /** The seeds that have failed so far. */
+    private final TreeMap<Long, Found> failed = new TreeMap<>();
+    /** The {@link Found#group groups} of those. */
+    private final Set<String> groups = new TreeSet<>();
 
     private long startedAt;
     private boolean isTold;
@@ -57,11 +62,7 @@ final class Search {
 
     /** The kind of failure that a seed showed; empty when it held, or has not run. */
     String kindOf(long seed) {
-        return failed.stream()
-                .filter(one -> one.seed() == seed)
-                .map(Found::kind)
-                .findFirst()
-                .orElse("");
+        return failed.containsKey(seed) ? failed.get(seed).kind() : "";
     }
 
     /**
@@ -70,8 +71,11 @@ final class Search {
      */
     List<Found> found() {
         Map<String, Found> kinds = new LinkedHashMap<>();
-        failed.forEach(one -> kinds.merge(one.kind(), one, (first, next) -> first.again()));
-        kept.forEach(seed -> kinds.remove(kindOf(seed)));
+        failed.values()
+                .forEach(one -> kinds.merge(one.group(), one, (first, next) -> first.again()));
+        kept.stream()
+                .filter(failed::containsKey)
+                .forEach(seed -> kinds.remove(failed.get(seed).group()));
         return kinds.values().stream()
                 .sorted(Comparator.comparing(one -> !one.isKept()))
                 .toList();
@@ -84,8 +88,9 @@ final class Search {
 
     /** Throws when seeds have failed and none had an invocation: the search was asked for alone. */
     void refuseUntold() {
-        List<Found> untold =
-                failed.stream().filter(one -> !isTold && !one.isKnown()).toList();
+        List<Found> untold = failed.values().stream()
+                .filter(one -> !isTold && !one.isKnown())
+                .toList();
         if (!untold.isEmpty()) {
             Found first = untold.get(0);
             throw failure(FailureText.replay(plan.test(), first.seed()) + "\nseed " + first.seed()
@@ -106,14 +111,6 @@ final class Search {
         long tookNanos = System.nanoTime() - startedAt;
         List<TrialResult> results =
                 all.stream().filter(one -> isAskedFor(one.seed())).toList();
-        failed = all.stream()
-                .filter(TrialResult::isBroken)
-                .map(one ->
-                        new Found(one.seed(), one.kind(), 1, plan.isKnownBug(one), plan.keeps(one)))
-                .toList();
-        found().stream()
-                .filter(Found::isKept)
-                .forEach(one -> plan.corpus().keep(one.seed(), one.kind()));
         List<TestAbortedException> skipped =
                 results.stream().flatMap(one -> one.skipped().stream()).toList();
         context.publishReportEntry(
@@ -187,10 +184,7 @@ final class Search {
             for (Future<Optional<TrialResult>> one : pending.values()) {
                 Optional<TrialResult> result = one.get();
                 result.ifPresent(results::add);
-                result.filter(own -> own.isBroken() && kept.contains(own.seed()))
-                        .ifPresent(own -> context.publishReportEntry(
-                                "biplane.kept",
-                                "seed " + own.seed() + " still fails: " + own.kind()));
+                result.filter(TrialResult::isBroken).ifPresent(own -> note(own, context));
             }
             results.sort(Comparator.comparingLong(TrialResult::seed));
             return results;
@@ -210,6 +204,21 @@ final class Search {
             throw new IllegalStateException("stopped while seeds ran" + running, stopped);
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    /** At once: a later seed may hang, or the process be killed. Kept seeds come first. */
+    private void note(TrialResult broken, ExtensionContext context) {
+        long seed = broken.seed();
+        Found found =
+                new Found(seed, broken.kind(), 1, plan.isKnownBug(broken), plan.keeps(broken));
+        failed.put(seed, found);
+        boolean isFirst = groups.add(found.group());
+        if (kept.contains(seed)) {
+            context.publishReportEntry(
+                    "biplane.kept", "seed " + seed + " still fails: " + found.kind());
+        } else if (isFirst && found.isKept()) {
+            plan.corpus().keep(seed, found.kind());
         }
     }
 

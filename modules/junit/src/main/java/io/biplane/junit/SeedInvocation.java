@@ -136,7 +136,7 @@ record SeedInvocation(
         Optional<ExpectedToFail> unsaid = plan.knownBug().filter(bug -> !failed.says(bug));
         if (unsaid.isPresent()) {
             return "\nThis is not what @ExpectedToFail expects: it does not say '"
-                    + unsaid.get().saying() + "'.\n";
+                    + String.join("' or '", unsaid.get().saying()) + "' of all that is broken.\n";
         }
         return failed.origin()
                 .filter(thrown -> plan.knownBug().isPresent() && !plan.isKnownBug(failed))

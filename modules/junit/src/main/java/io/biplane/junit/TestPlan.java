@@ -17,6 +17,7 @@ import io.biplane.scenario.language.types.DurationText;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
@@ -86,6 +87,7 @@ record TestPlan(
                         .flatMap(called -> Arrays.stream(called.getParameterTypes()))
                         .anyMatch(Injected::isWithoutClusters));
         refuseOtherKinds(name, method);
+        refuseConcurrent(name, context);
         for (Class<?> type : name.classes()) {
             refuseSharedInstance(name, type);
             refuseTemplate(name, type);
@@ -144,6 +146,16 @@ record TestPlan(
     }
 
     /** JUnit allows such a method where it has one instance for a class. */
+    /** JUnit would ask for the failures before the search has found any. */
+    private static void refuseConcurrent(TestName name, ExtensionContext context) {
+        if (context.getExecutionMode() == ExecutionMode.CONCURRENT) {
+            throw refused(
+                    name,
+                    "@BiplaneTest and @Execution(CONCURRENT) contradict: take that off the method;"
+                            + " -Dbiplane.jobs says how many seeds run at a time");
+        }
+    }
+
     private static void refuseSharedInstance(TestName name, Class<?> type) {
         for (Method once : AnnotationSupport.findAnnotatedMethods(
                 type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {

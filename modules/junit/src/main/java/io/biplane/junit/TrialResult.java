@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * What one seed of a test came to.
@@ -39,6 +40,9 @@ record TrialResult(
         String detail,
         Optional<RunResult> run,
         Optional<Throwable> cause) {
+    /** Name of the check that stands for what a test has thrown. */
+    private static final String THE_TEST = "the test";
+
     /** Of a test that returned. */
     static TrialResult of(RunResult result) {
         SwarmRun run = SwarmRun.of(result.header().file(), result);
@@ -116,7 +120,7 @@ record TrialResult(
                         String.valueOf(frame.getFileName()), frame.getLineNumber(), 1, ""))
                 .orElse(new SourcePosition(test.toString(), 1, 1, ""));
         return new CheckResult(
-                "the test",
+                THE_TEST,
                 CheckResult.Kind.ALWAYS,
                 Outcome.BROKEN,
                 kind + ": " + detail.strip().replaceAll("\\s+", " "),
@@ -161,9 +165,18 @@ record TrialResult(
                         .orElse(true);
     }
 
-    /** Whether it has the words of a known bug. */
+    /** Whether it has words of a known bug, and each promise that it breaks has. */
     boolean says(ExpectedToFail bug) {
-        return (kind + "\n" + detail).contains(bug.saying());
+        Stream<String> promises = run.stream()
+                .flatMap(result -> result.variants().stream())
+                .flatMap(variant -> variant.findings().checks().stream())
+                .filter(check -> check.kind() == CheckResult.Kind.ALWAYS
+                        && check.outcome() == Outcome.BROKEN
+                        && !check.name().equals(THE_TEST))
+                .map(check -> check.name() + ": " + check.detail());
+        return bug.saying().length == 0
+                || Stream.concat(Stream.of(kind + "\n" + detail), promises)
+                        .allMatch(text -> Stream.of(bug.saying()).anyMatch(text::contains));
     }
 
     boolean isBroken() {

@@ -8,6 +8,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
 import io.biplane.kernel.sim.Simulation;
 
 import org.assertj.core.api.SoftAssertions;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +152,30 @@ class NothingIsIgnoredTest {
         }
     }
 
+    static class AnotherBugOnTheSameLine {
+        @BiplaneTest(seeds = 2)
+        @ExpectedToFail(value = "money is lost", saying = "cents")
+        void runs(Simulation simulation) {
+            fail(simulation.seed() == 1 ? "cents" : "no ticket");
+        }
+    }
+
+    static class AnotherBugInTheSameRun {
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "money is lost", saying = "cents")
+        void runs(Sql sql, SimClock clock) {
+            clock.run("1s");
+            sql.execute("DELETE FROM kv");
+            fail("cents");
+        }
+    }
+
+    static class Concurrent {
+        @BiplaneTest
+        @Execution(ExecutionMode.CONCURRENT)
+        void runs(SimClock clock) {}
+    }
+
     static Stream<Arguments> it_is_red() {
         return Stream.of(
                 Arguments.of(Inherits.class, "@Scenario(\"missing.yaml\"): there is no such file"),
@@ -162,6 +189,8 @@ class NothingIsIgnoredTest {
                 Arguments.of(Waits.class, "CountDownLatch.await"),
                 Arguments.of(NeverGetsThere.class, "with none of 2 seeds time stood still"),
                 Arguments.of(DropsItsFuture.class, "a future that nobody looks at"),
+                Arguments.of(Concurrent.class, "@Execution(CONCURRENT) contradict"),
+                Arguments.of(AnotherBugInTheSameRun.class, "it does not say 'cents'"),
                 Arguments.of(AnotherBug.class, "it does not say 'cents'"));
     }
 
@@ -172,6 +201,35 @@ class NothingIsIgnoredTest {
                 .singleElement()
                 .asString()
                 .contains(told);
+    }
+
+    @Test
+    void a_known_bug_hides_no_other_of_its_kind() {
+        assertThat(Launched.run(AnotherBugOnTheSameLine.class, folder).lines())
+                .satisfiesExactly(
+                        search -> assertThat(search).startsWith("successful"),
+                        other -> assertThat(other).startsWith("failed seed 2"),
+                        known -> assertThat(known).startsWith("aborted seed 1"));
+    }
+
+    static class FailsAndThenHangs {
+        @BiplaneTest(seeds = 2)
+        void runs(Simulation simulation) {
+            assertEquals(2, simulation.seed());
+            new CompletableFuture<>().join();
+        }
+    }
+
+    @Test
+    void a_seed_that_ends_the_search_loses_no_earlier_failure() {
+        assertThat(Launched.run(FailsAndThenHangs.class, folder).messages())
+                .satisfiesExactly(
+                        search -> assertThat(search).contains("seed 2 waits for a future"),
+                        first -> assertThat(first).contains("-Dbiplane.seed=1"));
+        assertThat(folder.resolve("corpus")
+                        .resolve(FailsAndThenHangs.class.getName() + ".runs.seeds"))
+                .content()
+                .startsWith("1  AssertionFailedError");
     }
 
     static class LooksAtItsFuture {
