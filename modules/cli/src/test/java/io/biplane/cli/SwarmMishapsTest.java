@@ -2,7 +2,10 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,8 @@ class SwarmMishapsTest {
             """;
 
     private static final String BROKEN = TINY.replace("< 5s", "< 1us");
+
+    private static final String COMPARED = "compare: { network.loss: [0%, 0.01%] }\n";
 
     @TempDir
     private Path folder;
@@ -277,6 +282,78 @@ class SwarmMishapsTest {
 
         assertThat(told(0, file, "--seeds=1..2", "--resume=" + current()))
                 .contains("HELD  2 of 2 runs\n");
+    }
+
+    /** The budget of its run ends while the first of two variants is judged. */
+    private Session slowBehindTheFirstVariant() {
+        AtomicLong step = new AtomicLong();
+        AtomicLong now = new AtomicLong();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        RunObserver slowing = new RunObserver() {
+            @Override
+            public void variantEnded(VariantResult result) {
+                step.set(2_000_000_000L);
+            }
+        };
+        return session(new Session().with(() -> now.addAndGet(step.get())), seed -> {})
+                .with((request, observer) -> real.run(request, slowing));
+    }
+
+    @Test
+    void a_run_whose_second_variant_was_not_begun_has_not_held() throws IOException {
+        String file = file("two.yaml", TINY + COMPARED);
+
+        assertThat(told(slowBehindTheFirstVariant(), 3, file, "--seeds=1", "--seed-budget=1s"))
+                .contains("1 ran out");
+        assertThat(current().resolve("junit.xml")).content().contains("none held");
+        told(0, file, "--seeds=1", "--resume=" + current());
+    }
+
+    @Test
+    @Tag("slow")
+    void what_the_first_variant_has_broken_stands_without_the_second() throws IOException {
+        String file = file("two.yaml", BROKEN + COMPARED);
+
+        assertThat(told(slowBehindTheFirstVariant(), 1, file, "--seeds=1", "--seed-budget=1s"))
+                .containsPattern("same in another process +1 of 1");
+    }
+
+    @Test
+    void a_gate_whose_budget_ends_behind_its_last_run_goes_on() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        AtomicLong now = new AtomicLong();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session late = session(new Session().with(now::get), seed -> {})
+                .with((request, observer) -> {
+                    RunResult result = real.run(request, observer);
+                    now.set(120_000_000_000L);
+                    return result;
+                });
+
+        assertThat(told(late, 3, file, "--seeds=1", "--gate", "--budget=1m"))
+                .contains("budget: it ended");
+        told(0, file, "--seeds=1", "--gate", "--resume=" + current());
+    }
+
+    @Test
+    @Tag("slow")
+    void a_run_that_took_another_course_is_not_forgotten_by_the_next_process() throws IOException {
+        String file = file("tiny.yaml", TINY);
+
+        Session session = new Session();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        session(session, seed -> {}).with((request, observer) -> {
+            if (request.canary().isPresent()) {
+                session.interruption().signal();
+            }
+            RunResult result = real.run(request, observer);
+            boolean isOther = request.header().first().seed() == 1;
+            return isOther ? new RunResult(result.header(), List.of(), result.verdict()) : result;
+        });
+
+        assertThat(told(session, 130, file, "--seeds=1..2", "--gate", "--repeat=1"))
+                .contains("TOOK ANOTHER COURSE");
+        told(5, file, "--seeds=1..2", "--repeat=0", "--resume=" + current());
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -100,9 +101,11 @@ record FreshProcess(BooleanSupplier interrupted) {
         }
         List<String> digests =
                 run.variants().stream().map(SeedRun.Variant::digest).toList();
+        // Its budget may have left it fewer variants than the other process has made.
         boolean isSame = isStopped
                 ? run.crash().contains(stopped.group(1) + ": ")
-                : line.get().digests().equals(digests);
+                : !run.isStopped()
+                        && Collections.indexOfSubList(line.get().digests(), digests) == 0;
         return isSame ? SwarmRun.Confirmation.SAME : SwarmRun.Confirmation.DIFFERENT;
     }
 }

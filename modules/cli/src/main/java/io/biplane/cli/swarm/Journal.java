@@ -42,14 +42,24 @@ record Journal(Path path) {
                 path, Json.write(run) + "\n", StandardCharsets.UTF_8, StandardOpenOption.APPEND);
     }
 
+    /** Adds again those of the runs that took another course elsewhere: that may not recur. */
+    void addDiverged(List<SwarmRun> runs) throws IOException {
+        for (SwarmRun run : runs) {
+            if (run.confirmation() == SwarmRun.Confirmation.DIFFERENT) {
+                add(run);
+            }
+        }
+    }
+
     /** The swarm has come to its end. */
     void end() throws IOException {
         Files.deleteIfExists(path);
     }
 
     /**
-     * Its runs, each once. What it has no result of is made again: a line that is damaged or was
-     * not written to its end, and a run whose budget ended, which may be another now.
+     * Its runs, each as its last line has it. What it has no result of is made again: a line that
+     * is damaged or was not written to its end, and a run whose budget ended, which may be another
+     * now.
      *
      * @param id that it has to have
      * @param names of the swarm's runs
@@ -77,7 +87,7 @@ record Journal(Path path) {
                 tell.accept(path + ":" + (i + 1) + " is damaged; its run is made again");
             }
             read.filter(run -> run.run().isPresent())
-                    .ifPresent(run -> runs.putIfAbsent(Orders.name(run.file(), run.seed()), run));
+                    .ifPresent(run -> runs.put(Orders.name(run.file(), run.seed()), run));
         }
         return List.copyOf(runs.values());
     }

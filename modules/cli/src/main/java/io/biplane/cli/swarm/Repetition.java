@@ -39,7 +39,8 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
         for (SwarmRun run : runs) {
             int number = numbers.get(Orders.name(run.file(), run.seed()));
             boolean isWhole = run.verdict() == Verdict.HELD || run.verdict() == Verdict.VACUOUS;
-            if (isWhole && orders.isLastOf(every, number)) {
+            boolean hasDiverged = run.confirmation() == Confirmation.DIFFERENT;
+            if (isWhole && !hasDiverged && orders.isLastOf(every, number)) {
                 chosen.put(number, run);
             }
         }

@@ -113,6 +113,7 @@ final class SwarmRunner {
             Leases leases =
                     makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch::ended);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
+            journal.addDiverged(runs);
             boolean isLate = environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
@@ -126,7 +127,7 @@ final class SwarmRunner {
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
-            leave(journal, swarm, code);
+            leave(journal, swarm, code, isLate);
             return code;
         } catch (UncheckedIOException unwritable) {
             throw unwritable(store, begun, unwritable.getCause());
@@ -141,12 +142,23 @@ final class SwarmRunner {
     }
 
     /** It stays while anything is left to do, be it only what comes behind the last run. */
-    private void leave(Journal journal, Swarm swarm, ExitCode code) throws IOException {
+    private void leave(Journal journal, Swarm swarm, ExitCode code, boolean isLate)
+            throws IOException {
+        boolean isWhole = swarm.runs().size() == swarm.wanted()
+                && swarm.runs().stream().allMatch(run -> run.run().isPresent())
+                && !(flags.isGate() && (isLate || unrepeated(swarm) > 0));
         if (code == ExitCode.INTERRUPTED) {
             tell("go on with --resume " + ShellWord.of(journal.path().getParent()));
-        } else if (swarm.runs().size() == swarm.wanted()) {
+        } else if (isWhole) {
             journal.end();
         }
+    }
+
+    private static long unrepeated(Swarm swarm) {
+        return swarm.runs().stream()
+                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
+                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
+                .count();
     }
 
     private Confirming confirming(Swarm asked, Plan plan, RunFolder folder) {
@@ -159,10 +171,7 @@ final class SwarmRunner {
     private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate) {
         List<String> missed =
                 new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
-        long unrepeated = swarm.runs().stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
-                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
-                .count();
+        long unrepeated = unrepeated(swarm);
         if (environment.interruption().isRequested()) {
             missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted()
                     + " runs");
@@ -172,6 +181,11 @@ final class SwarmRunner {
         } else if (flags.isGate() && unrepeated > 0) {
             missed.add(
                     "repeated: " + unrepeated + " runs could not be made again by another process");
+        }
+        if (missed.isEmpty()
+                && swarm.share(SwarmRun.Verdict.HELD).count() == 0
+                && swarm.share(SwarmRun.Verdict.BROKEN).count() == 0) {
+            missed.add("runs: none held, and none was broken");
         }
         return missed;
     }
@@ -393,9 +407,7 @@ final class SwarmRunner {
         if (swarm.share(SwarmRun.Verdict.BROKEN).count() > 0) {
             return ExitCode.BROKEN;
         }
-        return missed.isEmpty() && swarm.share(SwarmRun.Verdict.HELD).count() > 0
-                ? ExitCode.OK
-                : ExitCode.INCONCLUSIVE;
+        return missed.isEmpty() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
     }
 
     private static String word(ExitCode code) {

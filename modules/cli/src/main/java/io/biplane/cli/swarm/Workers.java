@@ -126,9 +126,7 @@ record Workers(
             if (result.verdict() != RunVerdict.INTERRUPTED) {
                 return Optional.of(SwarmRun.of(job.file(), result));
             }
-            return isOver.getAsBoolean()
-                    ? Optional.empty()
-                    : Optional.of(SwarmRun.ranOut(job.file(), job.seed()));
+            return isOver.getAsBoolean() ? Optional.empty() : Optional.of(cutShort(job, result));
         } catch (RunCrashed crash) {
             return Optional.of(SwarmRun.of(job.file(), header, crash));
         } catch (RuntimeException failure) {
@@ -136,6 +134,18 @@ record Workers(
             RunCrashed crash = new RunCrashed(header.first().variant(), 0, 0, failure);
             return Optional.of(SwarmRun.of(job.file(), header, crash));
         }
+    }
+
+    /** What a variant has broken stands, though the budget ended in a later one. */
+    private static SwarmRun cutShort(Job job, RunResult result) {
+        RunResult finished = RunResult.of(
+                result.header(),
+                result.variants().stream()
+                        .takeWhile(variant -> variant.verdict() != RunVerdict.INTERRUPTED)
+                        .toList());
+        return finished.verdict() == RunVerdict.FAILED
+                ? SwarmRun.of(job.file(), finished)
+                : SwarmRun.ranOut(job.file(), job.seed());
     }
 
     private static void await(FutureTask<Void> task) {

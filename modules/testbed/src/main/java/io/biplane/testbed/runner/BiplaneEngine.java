@@ -5,6 +5,7 @@ import io.biplane.scenario.source.Note;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
@@ -59,7 +60,10 @@ public final class BiplaneEngine implements ScenarioEngine {
             tasks.add(task);
             request.executor().execute(task);
         }
-        return RunResult.of(request.header(), results(tasks));
+        List<VariantResult> results = results(tasks);
+        return results.size() < scenarios.size()
+                ? new RunResult(request.header(), results, RunVerdict.INTERRUPTED)
+                : RunResult.of(request.header(), results);
     }
 
     @Override
