@@ -1,5 +1,7 @@
 package io.biplane.bench.mutants;
 
+import io.biplane.storage.file.FileTrees;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,6 +121,8 @@ final class Sources {
     static List<String> compile(Map<String, String> texts, Path folder, String classPath)
             throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes"));
+        // All that lies there is planted, also what an earlier form of the bug has changed.
+        FileTrees.deleteInside(classes);
         List<File> sources = new ArrayList<>();
         for (Map.Entry<String, String> changed : texts.entrySet()) {
             Path source = folder.resolve(changed.getKey() + ".java");

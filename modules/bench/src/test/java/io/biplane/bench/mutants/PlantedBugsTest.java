@@ -77,6 +77,14 @@ class PlantedBugsTest {
         assertThat(errors).isEmpty();
     }
 
+    @Test
+    void nothing_stays_of_what_a_bug_has_changed_before(@TempDir Path own) throws Exception {
+        Sources.compile(Map.of("Before", "class Before {}"), own, "");
+        Sources.compile(Map.of("Now", "class Now {}"), own, "");
+
+        assertThat(own.resolve("classes").toFile().list()).containsExactly("Now.class");
+    }
+
     /** A bug that nothing found has a reason, and one that was found has none. */
     @Test
     void the_table_in_the_docs_is_what_was_found() throws Exception {
