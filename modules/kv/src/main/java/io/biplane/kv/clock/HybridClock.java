@@ -44,7 +44,10 @@ public final class HybridClock {
         /** A timestamp of somebody else was refused: one of the two clocks is off. */
         void refused();
 
-        /** The wall clock has passed the bound; readings stand still below it. */
+        /**
+         * The wall clock or a received timestamp has reached the bound; readings stand still below
+         * it.
+         */
         void beyondBound(long wallNanos);
     }
 
@@ -102,8 +105,8 @@ public final class HybridClock {
     /**
      * Takes a timestamp received from elsewhere into account: later readings are above it. One that
      * is ahead of this machine's wall clock by more than the max offset is refused, and changes
-     * nothing: no clock follows another beyond the limit. Source: CockroachDB
-     * {@code hlc.Clock.UpdateAndCheckMaxOffset}.
+     * nothing: no clock follows another beyond the limit. So is one that reaches the bound. Source:
+     * CockroachDB {@code hlc.Clock.UpdateAndCheckMaxOffset}.
      *
      * @return whether it was taken; {@link ClockDoor} is for those who have to say so
      */
@@ -113,6 +116,10 @@ public final class HybridClock {
         }
         if (aheadNanos(received) > maxOffsetNanos) {
             alarms.refused();
+            return false;
+        }
+        if (received.wallNanos() >= limits.boundNanos) {
+            alarms.beyondBound(received.wallNanos());
             return false;
         }
         last = received;

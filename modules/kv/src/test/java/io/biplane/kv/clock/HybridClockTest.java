@@ -86,6 +86,14 @@ class HybridClockTest {
     }
 
     @Test
+    void when_aReceivedTimestampIsBeyondTheBound_then_noReadingFollowsIt() {
+        long bound = wallNanos + 100 * MILLIS;
+        clock.bound(bound);
+        assertThat(clock.update(Timestamp.of(bound + 200 * MILLIS))).isFalse();
+        assertThat(clock.now().wallNanos()).isLessThan(bound);
+    }
+
+    @Test
     void when_aBoundIsSet_then_noReadingReachesItAndTheOwnerHears() {
         List<Long> beyond = new ArrayList<>();
         clock.alarms(new HybridClock.Alarms() {
