@@ -148,6 +148,11 @@ final class JsonReader {
         while (position < text.length()) {
             char c = text.charAt(position++);
             if (c == '"') {
+                // Half a surrogate pair has no form in UTF-8.
+                if (value.codePoints()
+                        .anyMatch(code -> Character.getType(code) == Character.SURROGATE)) {
+                    throw malformed();
+                }
                 return value.toString();
             }
             if (c < ' ') {
