@@ -5,6 +5,8 @@ import io.biplane.checker.history.Operation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Real-time order for histories put together from several clocks: one operation counts as before
@@ -23,12 +25,16 @@ public final class ClockSkew {
      */
     public static List<Operation> widened(List<Operation> operations, long differenceNanosMax) {
         List<long[]> events = new ArrayList<>(2 * operations.size());
+        // A process keeps its own order, also where its clock has stepped back.
+        Map<Long, Long> lastInvoked = new TreeMap<>();
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);
-            events.add(new long[] {operation.span().invokedAtNanos(), 0, i});
+            long invoked = lastInvoked.merge(
+                    operation.process(), operation.span().invokedAtNanos(), Math::max);
+            events.add(new long[] {invoked, 0, i});
             if (operation.outcome() != EventType.INFO) {
                 long end = operation.span().returnedAtNanos();
-                events.add(new long[] {later(end, differenceNanosMax), 1, i});
+                events.add(new long[] {Math.max(invoked, later(end, differenceNanosMax)), 1, i});
             }
         }
         // Invocations first among equals: only what is later for certain is later.

@@ -143,8 +143,12 @@ public final class IsolationChecker {
         List<Txn> happened = transactions.stream().filter(inference::happened).toList();
         Graph.Builder builder = new Graph.Builder();
         int nodes = inference.addEdges(builder, Inference.Reads.ALL, transactions.size());
-        Graph all = builder.build(Orders.addRealTime(builder, happened, nodes));
-        // Session order is part of real-time order: what is on no cycle here never is.
+        int withOrders = Orders.addRealTime(builder, happened, nodes);
+        if (!Orders.areSessionsInRealTime(happened)) {
+            withOrders = Orders.addSessions(builder, happened, txn -> true, withOrders);
+        }
+        Graph all = builder.build(withOrders);
+        // What is on no cycle here never is.
         Graph core = CycleSearch.core(all, Automaton.any(Edges.ALL));
         if (core.edgeCount() == 0) {
             return;

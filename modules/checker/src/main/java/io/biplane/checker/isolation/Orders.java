@@ -82,6 +82,21 @@ final class Orders {
         return nodeCount + byReturn.size();
     }
 
+    /** Whether session order is part of real-time order; it is not after widening for clocks. */
+    static boolean areSessionsInRealTime(List<Txn> possible) {
+        Map<Long, Long> returned = new LinkedHashMap<>();
+        for (Txn txn : possible) {
+            long session = txn.operation().process();
+            if (returned.getOrDefault(session, -1L) > txn.operation().span().invokeIndex()) {
+                return false;
+            }
+            if (txn.isOk()) {
+                returned.put(session, returnIndex(txn));
+            }
+        }
+        return true;
+    }
+
     /** The order of sessions or of real time, by when transactions ran. */
     static TimeOrder byTime(List<Txn> transactions, int nodes, int kind) {
         long[] begins = new long[nodes];
@@ -89,11 +104,14 @@ final class Orders {
         long[] sessions = new long[kind == Edges.SESSION ? nodes : 0];
         Arrays.fill(ends, Operation.Span.NEVER);
         for (Txn txn : transactions) {
-            begins[txn.id()] = txn.operation().span().invokeIndex();
+            // By numbers in a session: widened for clocks, its transactions may overlap.
+            boolean isSession = kind == Edges.SESSION;
+            begins[txn.id()] =
+                    isSession ? 2L * txn.id() : txn.operation().span().invokeIndex();
             if (txn.isOk()) {
-                ends[txn.id()] = returnIndex(txn);
+                ends[txn.id()] = isSession ? 2L * txn.id() + 1 : returnIndex(txn);
             }
-            if (kind == Edges.SESSION) {
+            if (isSession) {
                 sessions[txn.id()] = txn.operation().process();
             }
         }
