@@ -11,6 +11,8 @@ import io.biplane.testkit.Golden;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,8 +151,9 @@ class ShrinkTest {
         assertThat(Files.readString(Path.of(file))).isEqualTo(FAULTS);
     }
 
-    @Test
-    void a_run_of_another_build_is_told_apart() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_run_of_another_build_is_told_apart(boolean isStopped) throws Exception {
         Path run = Files.createDirectories(folder.resolve("run"));
         Files.writeString(
                 run.resolve("scenario.yaml"),
@@ -158,7 +161,13 @@ class ShrinkTest {
         Files.writeString(
                 run.resolve("replay.txt"),
                 "biplane replay many.yaml --seed 3  # seed=3 build=0.0.1-old trace=00000000000000aa\n");
-        Session session = new Session();
+        Session session = new Session().with(Planted.in((scenario, simulation) -> {
+            if (isStopped) {
+                simulation.at(4_000_000_000L, () -> {
+                    throw new InvariantViolation("another failure");
+                });
+            }
+        }));
 
         int code = session.run(
                 "shrink", run.toString(), "--out", folder.resolve("out.yaml").toString());

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Chooses the moments to try: the run's zero, then always the middle of the stretch over which the
@@ -50,6 +52,21 @@ final class Bisection {
     /** All moments in order of time; the last is that of the failure itself. */
     List<Moment> moments() {
         return List.copyOf(tried.values());
+    }
+
+    /**
+     * Has so many moments tried, and the horizon too if the probability rises most up to it: the
+     * run goes on behind it, so that not all futures from there on need fail.
+     *
+     * @param tryFrom {@link #add adds} what comes of a moment
+     */
+    void search(int count, long horizonNanos, BooleanSupplier over, LongConsumer tryFrom) {
+        for (int i = 0; i < count && !over.getAsBoolean(); i++) {
+            next().ifPresent(tryFrom);
+        }
+        if (tried.size() > 1 && turn().after().atNanos() == horizonNanos) {
+            tryFrom.accept(horizonNanos);
+        }
     }
 
     /** The next moment to try; empty when it is found as exactly as can be. */

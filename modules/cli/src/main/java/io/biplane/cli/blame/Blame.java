@@ -49,7 +49,7 @@ record Blame(
         others.forEach((other, count) -> lines.add("not counted: " + count
                 + (count == 1 ? " future fails" : " futures fail") + " in another way: " + other));
         lines.add(verdict());
-        if (isBound()) {
+        if (isBound() || isDecidedLater()) {
             return lines;
         }
         around.events().forEach(event -> lines.add("  " + event));
@@ -59,6 +59,10 @@ record Blame(
 
     private boolean isBound() {
         return moments.get(0).probability() >= BOUND_TO;
+    }
+
+    private boolean isDecidedLater() {
+        return !turn.isClear() && moments.get(moments.size() - 1).probability() < BOUND_TO;
     }
 
     /** What the moments say, in a sentence. */
@@ -79,6 +83,10 @@ record Blame(
         if (isBound()) {
             return "there is no way back from the beginning: it fails whatever is drawn; what that"
                     + " takes is found by biplane shrink";
+        }
+        if (isDecidedLater()) {
+            return "nothing until the horizon decides it, but what is drawn behind that, while the"
+                    + " cluster recovers; give the file a later horizon" + kept;
         }
         return turn.isClear()
                 ? "point of no return: " + change + kept

@@ -17,10 +17,10 @@ import io.biplane.testbed.runner.sweep.SeedRun;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /** Looks for a failed run's point of no return, and says how it goes. */
 final class Blaming {
@@ -86,16 +86,13 @@ final class Blaming {
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Futures futures = new Futures(
                     judge, written, baseline.failure(), isCutShort, threads.executor(), over);
-            for (int i = 0; i < means.moments() && !over.getAsBoolean(); i++) {
-                OptionalLong next = bisection.next();
-                if (next.isPresent()) {
-                    futures.from(next.getAsLong(), means.futures()).ifPresent(tried -> {
+            LongConsumer tryFrom =
+                    atNanos -> futures.from(atNanos, means.futures()).ifPresent(tried -> {
                         bisection.add(tried.moment());
                         tried.others().forEach(other -> others.merge(other, 1, Integer::sum));
                         progress(tried.moment(), startedAt);
                     });
-                }
-            }
+            bisection.search(means.moments(), baseline.scenario().horizonNanos(), over, tryFrom);
         }
         if (bisection.moments().size() < 2) {
             throw new CommandFailure(

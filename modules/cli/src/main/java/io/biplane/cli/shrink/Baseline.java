@@ -24,7 +24,6 @@ import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -85,8 +84,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
             Judged judged = judge.run(TreeWriter.write(tree), interrupted)
                     .orElseThrow(() -> new CommandFailure(
                             ExitCode.INTERRUPTED, "interrupted before the run had failed"));
-            for (SeedRun.Variant ended : judged.run().variants()) {
-                failing.check(i, ended.digest(), judge.buildId());
+            if (judged.digest().isPresent()) {
+                failing.check(i, judged.digest().get(), judge.buildId());
             }
             Optional<FailureClass> worst = judged.run().failures().stream()
                     .filter(failure -> failure.kind() != FailureClass.Kind.ABSENCE)

@@ -30,8 +30,10 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
      * @param endedAtNanos how far its virtual time went: the horizon, or where it has stopped,
      *     which may be behind that
      * @param fired the steps that were carried out, with the nodes that they came down to
+     * @param digest of its trace, also if it was stopped; empty if it left none
      */
-    public record Judged(SeedRun run, long endedAtNanos, List<FaultWindow> fired) {
+    public record Judged(
+            SeedRun run, long endedAtNanos, List<FaultWindow> fired, Optional<String> digest) {
         public Judged {
             fired = List.copyOf(fired);
         }
@@ -65,6 +67,7 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
     private Optional<Judged> run(Scenario scenario, BooleanSupplier interrupted) {
         long[] reached = {0};
         List<FaultWindow> fired = new ArrayList<>();
+        List<String> digests = new ArrayList<>();
         RunObserver clock = new RunObserver() {
             @Override
             public void stepFired(FaultWindow window) {
@@ -78,6 +81,7 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
 
             @Override
             public void variantEnded(VariantResult result) {
+                digests.add(result.trace().digest());
                 result.findings().checks().stream()
                         .filter(check -> check.kind().endsRun())
                         .forEach(check -> reached[0] = check.atNanos().orElse(0));
@@ -85,6 +89,9 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
         };
         return SeedRun.measure(engine, header(scenario), interrupted, clock)
                 .map(run -> new Judged(
-                        run, run.isStopped() ? reached[0] : scenario.horizonNanos(), fired));
+                        run,
+                        run.isStopped() ? reached[0] : scenario.horizonNanos(),
+                        fired,
+                        digests.stream().findFirst()));
     }
 }

@@ -106,7 +106,10 @@ final class Shrinking {
         boolean isSure = isInterrupted || isConfirmed(text);
         environment.out().print("written  " + result.path() + "\nreplay   " + replay + "\n");
         environment.out().flush();
-        return isInterrupted ? ExitCode.INTERRUPTED : isSure ? ExitCode.OK : ExitCode.DIVERGED;
+        if (environment.interruption().isRequested()) {
+            return ExitCode.INTERRUPTED;
+        }
+        return isSure ? ExitCode.OK : ExitCode.DIVERGED;
     }
 
     private void writeOthers(Map<FailureClass, String> others) throws IOException {
@@ -125,10 +128,13 @@ final class Shrinking {
     /** Whether a process that knows nothing of this one sees the same run, again and again. */
     private boolean isConfirmed(String text) throws IOException {
         Optional<Judged> own = judge.run(text, environment.interruption()::isRequested);
-        String mark = own.map(judged -> FreshRun.mark(judged.run())).orElse("");
+        if (own.isEmpty()) {
+            return false;
+        }
+        String mark = FreshRun.mark(own.get().run());
         List<String> fresh = FreshRun.of(result.path(), judge.buildId(), CONFIRMATIONS);
         boolean isSame = fresh.equals(Collections.nCopies(CONFIRMATIONS, mark));
-        if (!isSame) {
+        if (!isSame && !environment.interruption().isRequested()) {
             say("a new process sees another run of " + result.path() + ": " + fresh + ", and not "
                     + mark);
         }

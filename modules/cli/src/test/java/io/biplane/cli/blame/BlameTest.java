@@ -73,6 +73,31 @@ class BlameTest {
                 .contains("point of no return", "6.000 s: 8 of 8 fail");
     }
 
+    @Test
+    void futures_from_before_a_mark_are_not_the_run_itself_behind_it() throws Exception {
+        Path file = Files.writeString(folder.resolve("forked.yaml"), """
+                scenario: forked
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s, keys: 10 } }
+                timeline: [{ at: 500ms, mark: here }, { at: 1s, id: still, pause: any_node, for: 3s }]
+                horizon: 5s
+                expect: { overall: { kv.unavailable: < 2s } }
+                from: { mark: here, seed: 1 }
+                """);
+        Session session = new Session();
+
+        int code = session.run(
+                "blame",
+                file.toString(),
+                "--seed=2",
+                "--futures=6",
+                "--moments=1",
+                "--out=" + folder.resolve("forked.svg"));
+
+        assertThat(code).as(session.out() + session.err()).isZero();
+        assertThat(session.out()).containsPattern("0.000s    [0-5] of 6 ");
+    }
+
     /** The clock goes on by a second at each look; after the first moment time is up. */
     @Test
     void a_budget_that_ends_leaves_what_was_tried() throws Exception {

@@ -30,6 +30,9 @@ class BlamedInvariantTest {
             lockstep: true
             """;
 
+    /** Of the simulation, which boots before the run's zero. */
+    private static final long BEHIND_NANOS = 4_000_000_000L;
+
     @TempDir
     private Path folder;
 
@@ -79,6 +82,22 @@ class BlamedInvariantTest {
                 .contains(
                         "0.000s    1 of 4 ",
                         "not counted: 3 futures fail in another way: power_off n# is not survived\n");
+    }
+
+    @Test
+    void what_is_drawn_behind_the_horizon_is_not_blamed_on_the_moment_before() throws Exception {
+        ScenarioEngine unlucky = (request, observer) -> {
+            boolean isOwnDraw = request.reseeding().isEmpty();
+            return Planted.in((scenario, simulation) -> simulation.at(BEHIND_NANOS, () -> {
+                        if (isOwnDraw) {
+                            throw new InvariantViolation("bad luck in the recovery");
+                        }
+                    }))
+                    .run(request, observer);
+        };
+
+        assertThat(blame("1200ms", unlucky))
+                .contains("1.200s    0 of 4 ", "nothing until the horizon decides it");
     }
 
     /** The node comes back while the cluster recovers for the final reads. */

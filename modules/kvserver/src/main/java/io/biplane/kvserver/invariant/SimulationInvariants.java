@@ -185,6 +185,11 @@ public final class SimulationInvariants implements ReplicaObserver {
         distrusted.add(node);
     }
 
+    /** Whether {@link #distrustDisk} was told of the node. */
+    public boolean isDiskDistrusted(NodeId node) {
+        return distrusted.contains(node);
+    }
+
     /** A store's promise of support has arrived at a peer. */
     public void promised(StoreLiveness.Promise promise, NodeId peer) {
         if (!distrusted.contains(promise.from())) {

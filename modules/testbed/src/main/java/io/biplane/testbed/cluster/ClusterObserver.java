@@ -13,6 +13,7 @@ import io.biplane.sqlserver.change.SqlServerChange;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +21,9 @@ import java.util.function.Consumer;
  * sees what a bystander with all logs in hand would; it asks no actor and changes nothing.
  */
 final class ClusterObserver {
+    /** Told who has come to a machine. */
+    private final BiConsumer<String, NodeId> identified;
+
     private final TreeMap<RangeId, NodeId> leaseholders = new TreeMap<>();
     private final TreeMap<RangeId, NodeId> leaders = new TreeMap<>();
     /** The highest that were told of: a node that was away may tell of what is long another's. */
@@ -38,7 +42,8 @@ final class ClusterObserver {
     private final Consumer<String> onProcessEnd;
 
     /** @param onProcessEnd told when a machine's process is gone, by whatever cause */
-    ClusterObserver(Consumer<String> onProcessEnd) {
+    ClusterObserver(Consumer<String> onProcessEnd, BiConsumer<String, NodeId> identified) {
+        this.identified = identified;
         this.onProcessEnd = onProcessEnd;
     }
 
@@ -122,6 +127,7 @@ final class ClusterObserver {
     private void identify(String host, NodeId node) {
         ids.values().removeIf(node::equals);
         ids.put(host, node);
+        identified.accept(host, node);
     }
 
     /** Who runs on a machine, or ran there last; empty while nobody has. */

@@ -64,7 +64,8 @@ public final class SimCluster {
     private final ClusterId id;
     private final ClusterConfig config;
     private final BootstrapPlan plan;
-    private final ClusterObserver observer = new ClusterObserver(this::onProcessEnd);
+    private final ClusterObserver observer =
+            new ClusterObserver(this::onProcessEnd, (host, node) -> node(host).identified(node));
     private final SimulationInvariants invariants;
     private final VersionOrder versionOrder;
     /** By name, in order of their numbers. */

@@ -7,6 +7,7 @@ import akka.actor.typed.Props;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kvserver.liveness.Membership;
@@ -130,6 +131,16 @@ public final class SimNode {
         location = other.location;
         location.machine = this;
         other.location = new Location(other);
+    }
+
+    /**
+     * A node has come here, with its disk or by joining; the machine may lose its syncs already.
+     */
+    void identified(NodeId node) {
+        if (host.faults().stream()
+                .anyMatch(active -> active.fault() instanceof HostFault.LostSyncs)) {
+            cluster.invariants().distrustDisk(node);
+        }
     }
 
     /** For who means the node that is here now, and acts on it later. */

@@ -110,7 +110,8 @@ public final class Samples {
 
     /**
      * Says when nothing was going on, until a step fired. What was due in such a calm and was still
-     * under way at its end counts at its end: what befell it is no part of the calm.
+     * under way at its end counts at its end: what befell it is no part of the calm. What had
+     * waited for a second by then stays.
      *
      * @param stretches ascending, without overlap
      */
@@ -131,7 +132,9 @@ public final class Samples {
             } else if (due >= calm.untilNanos()) {
                 low = middle + 1;
             } else {
-                return calm.untilNanos() <= doneAtNanos[sample] ? calm.untilNanos() : due;
+                boolean isCaught = calm.untilNanos() <= doneAtNanos[sample]
+                        && calm.untilNanos() - due < Silences.OUTAGE_NANOS_MIN;
+                return isCaught ? calm.untilNanos() : due;
             }
         }
         return due;

@@ -81,7 +81,7 @@ public final class LiveRun implements AutoCloseable {
             recorder.startAt(zeroNanos);
         }
         ClusterHealth health = new ClusterHealth(
-                clusters(), targets::nameOf, scenario.loads(), world.loads()::samples);
+                clusters(), targets::nameOf, scenario.loads(), world.loads()::samplesWithWaiting);
         begin(scenario.timeline()).keep(scenario.budget().quiet(), health::atEndOf);
         world.loads().start();
     }

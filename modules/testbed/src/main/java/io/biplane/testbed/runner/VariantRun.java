@@ -227,7 +227,7 @@ final class VariantRun implements AutoCloseable {
     private VariantResult runFromZero(Driver driver) {
         long zero = simulation().nowNanos();
         stop.startAtZero();
-        world.forkAfter(zero);
+        world.forkAfter(zero, request.reseeding());
         recorder.startAt(zero);
         messages.startAt(zero);
         world.clusters()
@@ -310,7 +310,7 @@ final class VariantRun implements AutoCloseable {
 
     private ClusterHealth health(TargetResolver targets) {
         return new ClusterHealth(
-                world.clusters(), targets::nameOf, scenario.loads(), loads::samples);
+                world.clusters(), targets::nameOf, scenario.loads(), loads::samplesWithWaiting);
     }
 
     private TargetResolver targets() {

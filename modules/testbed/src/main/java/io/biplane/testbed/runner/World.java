@@ -22,10 +22,12 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
+import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -133,13 +135,19 @@ final class World {
      * Has the run's own seed draw from its fork on, if it has one.
      *
      * @param zeroNanos the run's zero
+     * @param reseeding if that comes no later than the fork, its seed draws from there on too
      */
-    void forkAfter(long zeroNanos) {
+    void forkAfter(long zeroNanos, Optional<RunRequest.Reseeding> reseeding) {
         scenario.environment()
                 .fork()
                 .filter(fork -> fork.seed() != scenario.seed())
-                .ifPresent(fork -> simulation.at(
-                        zeroNanos + fork.atNanos(), () -> simulation.reseed(scenario.seed())));
+                .ifPresent(fork -> {
+                    long seed = reseeding
+                            .filter(earlier -> earlier.atNanos() <= fork.atNanos())
+                            .map(RunRequest.Reseeding::seed)
+                            .orElse(scenario.seed());
+                    simulation.at(zeroNanos + fork.atNanos(), () -> simulation.reseed(seed));
+                });
     }
 
     /** Holds what no single event shows: that of each range at most one replica would serve. */

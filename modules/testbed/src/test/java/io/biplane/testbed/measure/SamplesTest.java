@@ -42,6 +42,14 @@ class SamplesTest {
     }
 
     @Test
+    void when_anOperationHangsLongBeforeAStepFires_then_itStaysInTheCalm() {
+        samples.add("read", 2_000 * MS, 2_000 * MS, 12_000 * MS, Outcome.UNANSWERED);
+        Window calm = new Window(0, 10_000 * MS);
+        samples.setCalms(List.of(calm));
+        assertThat(samples.total("read", calm).errors()).isEqualTo(1);
+    }
+
+    @Test
     void when_anOperationOutlastsItsStep_then_itDoesNotMoveToTheNext() {
         samples.add("read", 150 * MS, 150 * MS, 700 * MS, Outcome.UNKNOWN);
         samples.setCalms(List.of(new Window(0, 100 * MS), new Window(200 * MS, 600 * MS)));

@@ -202,6 +202,7 @@ public final class BudgetGuard {
         return cluster.nodeOf(replica.node())
                         .filter(node -> !without.contains(node.name()))
                         .isPresent()
+                && !cluster.invariants().isDiskDistrusted(replica.node())
                 && !damaged.contains(cluster.fullName(replica.node().toString()));
     }
 

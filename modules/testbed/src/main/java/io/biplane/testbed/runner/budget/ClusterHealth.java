@@ -15,8 +15,8 @@ import io.biplane.testbed.measure.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Says what is amiss in clusters that nothing has been done to for a while. */
@@ -26,19 +26,19 @@ public final class ClusterHealth {
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
     private final List<LoadSpec> loads;
-    private final Supplier<List<Samples>> samples;
+    private final Function<String, Samples> samples;
 
     /**
      * Over all clusters and loads of a simulation.
      *
      * @param rangeNames what people call a range, by its id
-     * @param samples of the loads so far
+     * @param samples of a load so far, by its name; what it waits for is unanswered, and over now
      */
     public ClusterHealth(
             SimClusters clusters,
             UnaryOperator<String> rangeNames,
             List<LoadSpec> loads,
-            Supplier<List<Samples>> samples) {
+            Function<String, Samples> samples) {
         this.clusters = clusters;
         this.rangeNames = rangeNames;
         this.loads = List.copyOf(loads);
@@ -131,24 +131,54 @@ public final class ClusterHealth {
         long fromNanos = (quiet.fromNanos() + quiet.untilNanos()) / 2;
         List<Lack> amiss = new ArrayList<>();
         for (LoadSpec load : loads) {
-            long[] counts = new long[2];
-            samples.get().stream()
-                    .filter(own -> own.load().equals(load.name()))
-                    .forEach(own -> own.forEach((operation, dueAt, doneAt, outcome) ->
-                            counts[outcome == Samples.Outcome.OK ? 0 : 1] +=
-                                    dueAt >= fromNanos ? 1 : 0));
+            Served served = new Served(fromNanos, quiet.untilNanos());
+            samples.apply(load.name())
+                    .forEach((operation, dueAt, doneAt, outcome) ->
+                            served.add(dueAt, doneAt, outcome));
             String since = " since " + DurationText.print(fromNanos);
-            if (counts[1] > 0) {
+            if (served.errors > 0) {
                 amiss.add(new Lack(
                         "a load had errors",
-                        "load " + load.name() + " had " + counts[1]
-                                + (counts[1] == 1 ? " error" : " errors") + since));
-            } else if (counts[0] == 0 && isDue(load.arrivals(), fromNanos, quiet.untilNanos())) {
+                        "load " + load.name() + " had " + served.errors
+                                + (served.errors == 1 ? " error" : " errors") + since));
+            } else if (served.answers == 0
+                    && isDue(load.arrivals(), fromNanos, quiet.untilNanos())) {
                 amiss.add(new Lack(
                         "a load had no answer", "load " + load.name() + " had no answer" + since));
+            } else if (served.hanging > 0) {
+                amiss.add(new Lack(
+                        "a load still waits",
+                        "load " + load.name() + " still waits for " + served.hanging
+                                + " of its operations from before "
+                                + DurationText.print(fromNanos)));
             }
         }
         return amiss;
+    }
+
+    /** Counts what came of a load in the second half of a window. */
+    private static final class Served {
+        private final long fromNanos;
+        private final long untilNanos;
+        private long answers;
+        private long errors;
+        /** Due before it, and waited for at its end. */
+        private long hanging;
+
+        Served(long fromNanos, long untilNanos) {
+            this.fromNanos = fromNanos;
+            this.untilNanos = untilNanos;
+        }
+
+        void add(long dueAtNanos, long doneAtNanos, Samples.Outcome outcome) {
+            if (outcome == Samples.Outcome.UNANSWERED && doneAtNanos >= untilNanos) {
+                hanging += dueAtNanos < fromNanos ? 1 : 0;
+            } else if (dueAtNanos >= fromNanos && outcome == Samples.Outcome.OK) {
+                answers++;
+            } else if (dueAtNanos >= fromNanos) {
+                errors++;
+            }
+        }
     }
 
     /** Whether something of a load is certainly due between two instants. */
