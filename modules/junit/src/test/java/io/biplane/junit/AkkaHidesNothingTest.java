@@ -11,6 +11,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.pattern.Patterns;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** What Akka catches fails a test all the same, and its chance, time and threads stay outside. */
@@ -88,6 +90,52 @@ class AkkaHidesNothingTest {
                     .scheduleOnce(
                             SECOND, () -> fail("seen by the task"), system.executionContext());
             clock.run("2s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void unlogged(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.empty(),
+                            ConfigFactory.parseString("akka.loglevel = OFF"));
+            system.scheduler()
+                    .scheduleOnce(
+                            SECOND, () -> fail("seen all the same"), system.executionContext());
+            clock.run("2s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void repeatedUntilItThrows(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            List<Duration> beats = new ArrayList<>();
+            Runnable beat = () -> {
+                beats.add(SECOND);
+                throw new IllegalStateException("no heart");
+            };
+            system.scheduler()
+                    .scheduleWithFixedDelay(SECOND, SECOND, beat, system.executionContext());
+            clock.run("5s");
+            assertThat(beats).hasSize(1);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void retryJitter(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            Patterns.retry(CompletableFuture<String>::new, 2, SECOND, SECOND, 0.5, system);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void retryNoJitter(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            Patterns.retry(CompletableFuture<String>::new, 2, SECOND, SECOND, 0.0, system);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void stagePool(Simulation simulation, SimClock clock) {
+            CompletionStage<String> stage = new CompletableFuture<>();
+            stage.thenRunAsync(() -> {});
+            clock.run("1s");
         }
 
         @BiplaneTest(seeds = 1)
@@ -220,6 +268,9 @@ class AkkaHidesNothingTest {
     @CsvSource({
         "atStop,     seen at the stop",
         "scheduled,  seen by the task",
+        "unlogged,   seen all the same",
+        "retryJitter, Patterns.retry: its jitter is real chance",
+        "stagePool,  CompletionStage.thenRunAsync",
         "wrapped,    as a recovery does",
         "bug,        IndexOutOfBoundsException at AkkaHidesNothingTest.java",
         "randomPool, PoolRouter.withRandomRouting: take withRoundRobinRouting",
@@ -239,6 +290,8 @@ class AkkaHidesNothingTest {
                 "supervisedBug",
                 "groupInTurn",
                 "noJitter",
+                "retryNoJitter",
+                "repeatedUntilItThrows",
                 "simulatedPool",
                 "ownDispatcher",
                 "loadedConfig",

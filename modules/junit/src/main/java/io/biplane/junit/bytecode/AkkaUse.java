@@ -4,11 +4,18 @@ import io.biplane.junit.bytecode.ClassCode.Reference;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** The calls of Akka Typed behind which it draws real chance, or reads the real clock. */
+/** The calls of Akka behind which it draws real chance, or reads the real clock. */
 final class AkkaUse {
 
     private static final String TYPED = "akka/actor/typed/";
+
+    /** Back-offs that take a random factor. */
+    private static final Pattern WITH_JITTER =
+            Pattern.compile("akka/(actor/typed/\\S+\\.restartWithBackoff|pattern/Patterns\\.retry"
+                    + "|pattern/BackoffOpts\\.on(Failure|Stop)|stream/RestartSettings\\.create)"
+                    + "\\(.*Duration;D.*");
 
     private AkkaUse() {}
 
@@ -18,6 +25,10 @@ final class AkkaUse {
      * @param all that the test reaches
      */
     static Optional<String> remedy(Reference call, List<Reference> all) {
+        if (WITH_JITTER.matcher(call.owner() + "." + call.method()).matches()
+                && !call.isAfterZero()) {
+            return Optional.of("its jitter is real chance; write 0.0 for the random factor");
+        }
         if (!call.owner().startsWith(TYPED)) {
             return Optional.empty();
         }
@@ -26,9 +37,6 @@ final class AkkaUse {
         }
         if (call.owner().endsWith("/Routers") && calls(call, "group") && !isRouted(call, all)) {
             return Optional.of("a group routes at random; add withRoundRobinRouting in this file");
-        }
-        if (calls(call, "restartWithBackoff") && !call.isAfterZero()) {
-            return Optional.of("its jitter is real chance; write 0.0 for the random factor");
         }
         return calls(call, "withLimit")
                 ? Optional.of("its window is real time; count restarts in the actor")

@@ -89,8 +89,21 @@ public final class SimScheduler extends AbstractScheduler {
         Timer(LoopProcess owner, long periodNanos, Runnable runnable, ExecutionContext executor) {
             this.owner = owner;
             this.periodNanos = periodNanos;
-            this.runnable = runnable;
+            this.runnable = periodNanos > 0 ? () -> runOrEnd(runnable) : runnable;
             this.executor = executor;
+        }
+
+        /** As in Akka, a task that throws is not run again. */
+        private void runOrEnd(Runnable task) {
+            boolean hasReturned = false;
+            try {
+                task.run();
+                hasReturned = true;
+            } finally {
+                if (!hasReturned) {
+                    cancel();
+                }
+            }
         }
 
         @Override

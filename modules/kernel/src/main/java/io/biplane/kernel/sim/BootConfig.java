@@ -34,6 +34,7 @@ final class BootConfig {
     private static final List<String> CLUSTER = List.of("akka.cluster.", "akka.remote.");
 
     private static final List<String> WITH_THREADS = List.of("Dispatcher", "PinnedDispatcher");
+    private static final String LOG_LEVEL = "akka.loglevel";
     private static final String SCHEDULER = "akka.scheduler.implementation";
 
     private static final Config KERNEL =
@@ -63,10 +64,19 @@ final class BootConfig {
         if (!overlay.isResolved()) {
             throw new IllegalArgumentException("the configuration has substitutions: resolve() it");
         }
-        Config simulated = withoutThreads(overlay.root()).toConfig();
+        Config simulated = withErrorsLogged(withoutThreads(overlay.root()).toConfig());
         boolean hasAkkasDefaults = overlay.hasPath(SCHEDULER)
                 && !overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER));
         return (hasAkkasDefaults ? over(simulated) : simulated).withFallback(CONFIG);
+    }
+
+    /** What Akka catches and only logs is seen on its way to a logger. */
+    private static Config withErrorsLogged(Config overlay) {
+        boolean isOff =
+                overlay.hasPath(LOG_LEVEL) && overlay.getString(LOG_LEVEL).equalsIgnoreCase("off");
+        return isOff
+                ? overlay.withValue(LOG_LEVEL, ConfigValueFactory.fromAnyRef("ERROR"))
+                : overlay;
     }
 
     private static ConfigObject withoutThreads(ConfigObject section) {
