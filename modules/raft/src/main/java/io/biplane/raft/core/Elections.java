@@ -155,6 +155,7 @@ final class Elections {
      *
      * @param lastLogTerm the candidate's. One after this replica's term shows that the supported
      *     leader has had a successor; it has stopped releasing those that promised to it then
+     *     (docs/decisions/0358)
      */
     boolean isVoteWithheld(ReplicaId candidate, long lastLogTerm, long nowNanos) {
         if (lastLogTerm <= s.term && s.fortification.isSupportingOtherThan(candidate)) {
