@@ -145,7 +145,6 @@ record TestPlan(
         }
     }
 
-    /** JUnit allows such a method where it has one instance for a class. */
     /** JUnit would ask for the failures before the search has found any. */
     private static void refuseConcurrent(TestName name, ExtensionContext context) {
         if (context.getExecutionMode() == ExecutionMode.CONCURRENT) {
@@ -156,6 +155,7 @@ record TestPlan(
         }
     }
 
+    /** JUnit allows such a method where it has one instance for a class. */
     private static void refuseSharedInstance(TestName name, Class<?> type) {
         for (Method once : AnnotationSupport.findAnnotatedMethods(
                 type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {

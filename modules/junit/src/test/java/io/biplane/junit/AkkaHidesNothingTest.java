@@ -128,7 +128,8 @@ class AkkaHidesNothingTest {
         @BiplaneTest(seeds = 1)
         void retryNoJitter(Simulation simulation, SimClock clock) {
             ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
-            Patterns.retry(CompletableFuture<String>::new, 2, SECOND, SECOND, 0.0, system);
+            Patterns.retry(
+                    CompletableFuture<String>::new, 2, SECOND, SECOND, 0.0, system.classicSystem());
         }
 
         @BiplaneTest(seeds = 1)

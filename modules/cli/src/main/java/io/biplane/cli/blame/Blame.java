@@ -62,7 +62,8 @@ record Blame(
     }
 
     private boolean isDecidedLater() {
-        return !turn.isClear() && moments.get(moments.size() - 1).probability() < BOUND_TO;
+        Bisection.Turn whole = new Bisection.Turn(moments.get(0), moments.get(moments.size() - 1));
+        return !turn.isClear() && !whole.isClear() && whole.after().probability() < BOUND_TO;
     }
 
     /** What the moments say, in a sentence. */

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -101,11 +100,16 @@ record FreshProcess(BooleanSupplier interrupted) {
         }
         List<String> digests =
                 run.variants().stream().map(SeedRun.Variant::digest).toList();
-        // Its budget may have left it fewer variants than the other process has made.
-        boolean isSame = isStopped
-                ? run.crash().contains(stopped.group(1) + ": ")
-                : !run.isStopped()
-                        && Collections.indexOfSubList(line.get().digests(), digests) == 0;
+        List<String> seen = line.map(ReplayLine::digests).orElse(List.of());
+        boolean isSame;
+        if (!run.isStopped() && seen.size() > digests.size()) {
+            // Its budget has ended before the later variants, whatever comes of those.
+            isSame = seen.subList(0, digests.size()).equals(digests);
+        } else {
+            isSame = isStopped
+                    ? run.crash().contains(stopped.group(1) + ": ")
+                    : seen.equals(digests);
+        }
         return isSame ? SwarmRun.Confirmation.SAME : SwarmRun.Confirmation.DIFFERENT;
     }
 }

@@ -77,6 +77,24 @@ class BlamedInvariantTest {
     }
 
     @Test
+    void the_folder_of_a_stopped_run_of_this_build_is_taken() throws Exception {
+        Path file = Files.writeString(folder.resolve("dark.yaml"), ONE_OF_THREE + "horizon: 2s\n");
+        Path store = folder.resolve("store");
+        Session session = new Session().with(Planted.lostSyncs());
+        assertThat(session.run("run", file.toString(), "--seed=1", "--out=" + store))
+                .isOne();
+
+        int code = session.run(
+                "blame",
+                store.resolve("current").toString(),
+                "--futures=1",
+                "--moments=1",
+                "--out=" + folder.resolve("dark.svg"));
+
+        assertThat(code).as(session.err()).isZero();
+    }
+
+    @Test
     void futures_that_fail_in_another_way_are_told() throws Exception {
         assertThat(blame("2s", BlamedInvariantTest::withTwoMistakes))
                 .contains(

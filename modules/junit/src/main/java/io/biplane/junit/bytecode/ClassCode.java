@@ -55,8 +55,8 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
      *
      * @param method name and descriptor; empty where none is called
      * @param place file and line
-     * @param constants the number 0.0 and texts, where loaded since the reference before it; a text
-     *     only when it was the last value
+     * @param constants the number 0.0, unless another or a call with arguments has followed it; a
+     *     text when it was the last value
      * @param isHandle whether it is a lambda, or names the method without calling it
      */
     record Reference(
@@ -206,6 +206,8 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
             forgetText();
             if (constant instanceof String) {
                 constants.add(constant);
+            } else if (constant instanceof Double) {
+                constants.clear();
             }
         }
 
@@ -296,7 +298,12 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
                 references.add(new Reference(
                         kind, owner, method, file + ":" + line, List.copyOf(constants), isHandle));
             }
-            constants.clear();
+            // A call without arguments may be the next argument behind a random factor.
+            if (method.contains("()")) {
+                forgetText();
+            } else {
+                constants.clear();
+            }
         }
     }
 }

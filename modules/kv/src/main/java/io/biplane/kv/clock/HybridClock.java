@@ -44,10 +44,7 @@ public final class HybridClock {
         /** A timestamp of somebody else was refused: one of the two clocks is off. */
         void refused();
 
-        /**
-         * The wall clock or a received timestamp has reached the bound; readings stand still below
-         * it.
-         */
+        /** The wall clock has passed the bound; readings stand still below it. */
         void beyondBound(long wallNanos);
     }
 
@@ -119,8 +116,7 @@ public final class HybridClock {
             return false;
         }
         if (received.wallNanos() >= limits.boundNanos) {
-            alarms.beyondBound(received.wallNanos());
-            return false;
+            return false; // and no alarm: it may be the other clock that is wrong
         }
         last = received;
         return true;

@@ -87,14 +87,15 @@ class HybridClockTest {
 
     @Test
     void when_aReceivedTimestampIsBeyondTheBound_then_noReadingFollowsIt() {
+        List<Long> beyond = alarmsOfTheBound();
         long bound = wallNanos + 100 * MILLIS;
         clock.bound(bound);
         assertThat(clock.update(Timestamp.of(bound + 200 * MILLIS))).isFalse();
         assertThat(clock.now().wallNanos()).isLessThan(bound);
+        assertThat(beyond).as("which would end this node for another's clock").isEmpty();
     }
 
-    @Test
-    void when_aBoundIsSet_then_noReadingReachesItAndTheOwnerHears() {
+    private List<Long> alarmsOfTheBound() {
         List<Long> beyond = new ArrayList<>();
         clock.alarms(new HybridClock.Alarms() {
             @Override
@@ -105,6 +106,12 @@ class HybridClockTest {
                 beyond.add(nanos);
             }
         });
+        return beyond;
+    }
+
+    @Test
+    void when_aBoundIsSet_then_noReadingReachesItAndTheOwnerHears() {
+        List<Long> beyond = alarmsOfTheBound();
         long bound = wallNanos + 100 * MILLIS;
         clock.bound(bound);
         wallNanos += 100 * MILLIS - 1;
