@@ -23,9 +23,9 @@ class BootConfigTest {
 
     @Test
     void a_closed_configuration_has_the_kernels_and_takes_no_other() {
-        Config closed = Host.closedConfig(ConfigFactory.parseString("akka.loglevel = OFF"));
+        Config closed = Host.closedConfig(ConfigFactory.parseString("akka.loglevel = DEBUG"));
 
-        assertThat(closed.getString("akka.loglevel")).isEqualTo("OFF");
+        assertThat(closed.getString("akka.loglevel")).isEqualTo("DEBUG");
         assertThat(closed.getBoolean("akka.jvm-shutdown-hooks")).isFalse();
         assertThat(closed.withFallback(ConfigFactory.parseString("x = 1")).hasPath("x"))
                 .isFalse();
