@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.cli.Session;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class BlameTest {
     }
 
     @Test
+    @Tag("slow")
     void futures_from_before_a_mark_are_not_the_run_itself_behind_it() throws Exception {
         Path file = Files.writeString(folder.resolve("forked.yaml"), """
                 scenario: forked

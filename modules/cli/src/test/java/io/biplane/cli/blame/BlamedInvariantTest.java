@@ -11,6 +11,7 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class BlamedInvariantTest {
     }
 
     @Test
+    @Tag("slow")
     void the_folder_of_a_stopped_run_of_this_build_is_taken() throws Exception {
         Path file = Files.writeString(folder.resolve("dark.yaml"), ONE_OF_THREE + "horizon: 2s\n");
         Path store = folder.resolve("store");
@@ -103,6 +105,7 @@ class BlamedInvariantTest {
     }
 
     @Test
+    @Tag("slow")
     void what_is_drawn_behind_the_horizon_is_not_blamed_on_the_moment_before() throws Exception {
         ScenarioEngine unlucky = (request, observer) -> {
             boolean isOwnDraw = request.reseeding().isEmpty();
