@@ -85,24 +85,27 @@ class AkkaHidesNothingTest {
 
         @BiplaneTest(seeds = 1)
         void scheduled(Simulation simulation, SimClock clock) {
-            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
-            system.scheduler()
-                    .scheduleOnce(
-                            SECOND, () -> fail("seen by the task"), system.executionContext());
-            clock.run("2s");
+            failsLater(told(simulation, clock, Behaviors.empty()), clock, "seen by the task");
         }
 
         @BiplaneTest(seeds = 1)
         void unlogged(Simulation simulation, SimClock clock) {
-            ActorSystem<String> system = simulation
-                    .addHost("a", HostSpec.defaults())
-                    .boot(
-                            host -> Behaviors.empty(),
-                            ConfigFactory.parseString("akka.loglevel = OFF"));
-            system.scheduler()
-                    .scheduleOnce(
-                            SECOND, () -> fail("seen all the same"), system.executionContext());
+            Config silent = ConfigFactory.parseString("akka.loglevel = OFF");
+            Host host = simulation.addHost("a", HostSpec.defaults());
+            failsLater(
+                    host.boot(services -> Behaviors.empty(), silent), clock, "seen all the same");
+        }
+
+        private static void failsLater(ActorSystem<?> system, SimClock clock, String words) {
+            system.scheduler().scheduleOnce(SECOND, () -> fail(words), system.executionContext());
             clock.run("2s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void readJitter(Simulation simulation, SimClock clock) {
+            Double factor = 0.2;
+            double unrelated = 0;
+            SupervisorStrategy.restartWithBackoff(clock.now(), clock.now(), factor);
         }
 
         @BiplaneTest(seeds = 1)
@@ -270,6 +273,7 @@ class AkkaHidesNothingTest {
         "atStop,     seen at the stop",
         "scheduled,  seen by the task",
         "unlogged,   seen all the same",
+        "readJitter, SupervisorStrategy.restartWithBackoff: its jitter is real chance",
         "retryJitter, Patterns.retry: its jitter is real chance",
         "stagePool,  CompletionStage.thenRunAsync",
         "wrapped,    as a recovery does",

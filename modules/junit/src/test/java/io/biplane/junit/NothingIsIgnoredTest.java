@@ -15,6 +15,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -221,6 +222,7 @@ class NothingIsIgnoredTest {
     }
 
     @Test
+    @Tag("slow")
     void a_seed_that_ends_the_search_loses_no_earlier_failure() {
         assertThat(Launched.run(FailsAndThenHangs.class, folder).messages())
                 .satisfiesExactly(

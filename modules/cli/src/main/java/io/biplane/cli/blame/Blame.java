@@ -86,8 +86,8 @@ record Blame(
                     + " takes is found by biplane shrink";
         }
         if (isDecidedLater()) {
-            return "nothing until the horizon decides it, but what is drawn behind that, while the"
-                    + " cluster recovers; give the file a later horizon" + kept;
+            return "as far as these futures show, nothing until the horizon decides it, but what"
+                    + " is drawn while the cluster recovers; give the file a later horizon" + kept;
         }
         return turn.isClear()
                 ? "point of no return: " + change + kept

@@ -56,10 +56,10 @@ record Confirming(
 
     /** The same of a run of an earlier process; if that has confirmed it, its report is taken. */
     SwarmRun of(SwarmRun run, Path earlier) throws IOException {
-        Path report = earlier.resolve(asked.storeOf(run));
         if (run.verdict() != SwarmRun.Verdict.BROKEN) {
             return run;
         }
+        Path report = earlier.resolve(asked.storeOf(run));
         if (run.confirmation() == Confirmation.MISSING || !Files.isDirectory(report)) {
             return of(run);
         }

@@ -25,7 +25,8 @@ final class AkkaUse {
      * @param all that the test reaches
      */
     static Optional<String> remedy(Reference call, List<Reference> all) {
-        if (WITH_JITTER.matcher(call.owner() + "." + call.method()).matches()
+        if (call.owner().startsWith("akka/")
+                && WITH_JITTER.matcher(call.owner() + "." + call.method()).matches()
                 && !call.isAfterZero()) {
             return Optional.of("its jitter is real chance; write 0.0 for the random factor");
         }

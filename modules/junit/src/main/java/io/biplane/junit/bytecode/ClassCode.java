@@ -298,8 +298,8 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
                 references.add(new Reference(
                         kind, owner, method, file + ":" + line, List.copyOf(constants), isHandle));
             }
-            // A call without arguments may be the next argument behind a random factor.
-            if (method.contains("()")) {
+            // The getter of an object may be the next argument behind a random factor.
+            if (method.contains("()L")) {
                 forgetText();
             } else {
                 constants.clear();

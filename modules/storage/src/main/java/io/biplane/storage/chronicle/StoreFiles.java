@@ -59,21 +59,25 @@ final class StoreFiles {
         Path path = directory.resolve(name + ".state");
         ForcedFile state = new ForcedFile(calls, path);
         Optional<FileState> before = FileState.read(state, path);
-        Path map = directory.resolve(name + ".map");
-        boolean hasMap = Files.exists(map) && Files.size(map) > 0;
-        FileState found = before.filter(known -> hasMap)
-                .orElseGet(() ->
-                        new FileState(before.map(FileState::sizing).orElse(sizing), 0, false));
+        Path map = map(directory, name);
+        FileState found = before.orElseGet(() -> new FileState(sizing, 0, false));
+        if (!Files.exists(map) || Files.size(map) == 0) {
+            found = new FileState(found.sizing(), 0, false);
+        }
         new FileState(found.sizing(), 0, false).write(state);
         StoreFiles files = new StoreFiles(
                 directory, name, calls, lock, found, before.isPresent() && !found.clean());
         if (!found.clean()) {
-            Files.deleteIfExists(files.map());
+            Files.deleteIfExists(map);
         }
         return files;
     }
 
     Path map() {
+        return map(directory, name);
+    }
+
+    private static Path map(Path directory, String name) {
         return directory.resolve(name + ".map");
     }
 

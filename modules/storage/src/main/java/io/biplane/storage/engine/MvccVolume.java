@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The data of one engine: the ordered index of versions, the local records, and the store behind
@@ -154,7 +155,7 @@ final class MvccVolume implements Damageable, Disposable {
         } else if (operation instanceof WriteOperation.PutLocal put) {
             putLocal(put.key(), put.value(), undo);
         } else if (operation instanceof WriteOperation.Remove remove) {
-            remove(remove.key(), remove.at(), undo);
+            remove(remove.key(), remove.at(), (chain, index) -> removeAt(chain, index, undo));
         } else if (operation instanceof WriteOperation.RemoveLocal remove) {
             removeLocal(remove.key(), undo);
         } else if (operation instanceof WriteOperation.Clear clear) {
@@ -209,11 +210,11 @@ final class MvccVolume implements Damageable, Disposable {
         return one.tombstone() == other.tombstone() && Arrays.equals(one.value(), other.value());
     }
 
-    private void remove(Key key, Timestamp at, UndoLog undo) {
+    private void remove(Key key, Timestamp at, ObjIntConsumer<VersionChain> takeOut) {
         VersionChain chain = versions.get(key);
         int index = chain == null ? -1 : chain.indexOf(at);
         if (index >= 0) {
-            removeAt(chain, index, undo);
+            takeOut.accept(chain, index);
             if (chain.count() == 0) {
                 versions.remove(key);
             }
@@ -294,11 +295,7 @@ final class MvccVolume implements Damageable, Disposable {
         UndoLog unused = new UndoLog();
         if (step instanceof UndoLog.Added added) {
             // Without a look at the value, which may have been damaged since.
-            VersionChain chain = versions.get(added.key());
-            drop(chain, chain.indexOf(added.at()));
-            if (chain.count() == 0) {
-                versions.remove(added.key());
-            }
+            remove(added.key(), added.at(), this::drop);
         } else if (step instanceof UndoLog.Removed removed) {
             put(removed.version(), unused, false);
         } else if (step instanceof UndoLog.Local local && local.before().isPresent()) {

@@ -21,9 +21,6 @@ import java.util.function.Consumer;
  * sees what a bystander with all logs in hand would; it asks no actor and changes nothing.
  */
 final class ClusterObserver {
-    /** Told who has come to a machine. */
-    private final BiConsumer<String, NodeId> identified;
-
     private final TreeMap<RangeId, NodeId> leaseholders = new TreeMap<>();
     private final TreeMap<RangeId, NodeId> leaders = new TreeMap<>();
     /** The highest that were told of: a node that was away may tell of what is long another's. */
@@ -40,8 +37,12 @@ final class ClusterObserver {
     private final TreeMap<String, ClusterVersion> versions = new TreeMap<>();
 
     private final Consumer<String> onProcessEnd;
+    private final BiConsumer<String, NodeId> identified;
 
-    /** @param onProcessEnd told when a machine's process is gone, by whatever cause */
+    /**
+     * @param onProcessEnd told when a machine's process is gone, by whatever cause
+     * @param identified told who has come to a machine
+     */
     ClusterObserver(Consumer<String> onProcessEnd, BiConsumer<String, NodeId> identified) {
         this.identified = identified;
         this.onProcessEnd = onProcessEnd;
