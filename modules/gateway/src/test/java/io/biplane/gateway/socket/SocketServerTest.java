@@ -141,16 +141,19 @@ class SocketServerTest {
     void when_aPortIsRefusedAndTakenUpAgain_then_clientsSeeIt() throws Exception {
         int port = listen("n1");
         new Socket(host, port).close();
+        // A connection that still waits in the backlog when its port closes is never heard of.
+        assertThat(next(BorderInput.Connected.class).node()).isEqualTo("n1");
+        next(BorderInput.HungUp.class);
         InetSocketAddress address = new InetSocketAddress(host, port);
         server.refuse(address);
         // Taken up again at once: the system must have let go of it by then.
         server.listen(address, "n2").join();
         new Socket(host, port).close();
-        next(BorderInput.Connected.class);
-        next(BorderInput.HungUp.class);
         assertThat(next(BorderInput.Connected.class).node()).isEqualTo("n2");
+        int other = listen("n3");
         server.refuse(address);
-        listen("n3");
+        // Tasks run in order: when this one is done, the port is closed.
+        server.listen(new InetSocketAddress(host, other), "n3").join();
         assertThatThrownBy(() -> new Socket(host, port)).isInstanceOf(ConnectException.class);
     }
 }
