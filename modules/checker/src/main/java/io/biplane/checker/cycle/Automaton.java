@@ -1,6 +1,7 @@
 package io.biplane.checker.cycle;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Which paths are meant, by the kinds of their edges: a deterministic automaton that reads a kind
@@ -55,6 +56,20 @@ public final class Automaton {
     /** The next state, or -1 if no path goes on by this kind. */
     int next(int state, int kind) {
         return kind == Graph.LINK ? state : next[state * KINDS + kind];
+    }
+
+    /** Whether these steps lead from some state back to it. */
+    boolean isClosedBy(List<Cycle.Step> steps) {
+        for (int first = 0; first < states; first++) {
+            int state = first;
+            for (int i = 0; i < steps.size() && state >= 0; i++) {
+                state = next(state, steps.get(i).kind());
+            }
+            if (state == first) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isAccepting(int state) {

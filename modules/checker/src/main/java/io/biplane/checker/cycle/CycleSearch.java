@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds the shortest cycle of a kind. Length by length, from each possible start: what is found
@@ -78,7 +79,8 @@ public final class CycleSearch {
                 Optional<List<Cycle.Step>> path = walk.shortest(start[1], 0, length, bounds);
                 if (path.isPresent()) {
                     budget -= walk.looked();
-                    return new Found(path.map(steps -> closed(start[0], start[2], steps)), true);
+                    return new Found(
+                            path.map(steps -> simple(closed(start[0], start[2], steps))), true);
                 }
                 if (walk.wasCut()) {
                     left.add(start);
@@ -119,7 +121,10 @@ public final class CycleSearch {
                 Optional<List<Cycle.Step>> path = walk.shortest(
                         start[1], after, Integer.MAX_VALUE, new BackToPlace(start[0], state));
                 if (path.isPresent()) {
-                    return new Found(path.map(steps -> closed(start[0], start[2], steps)), false);
+                    return new Found(
+                            path.map(steps ->
+                                    simple(closed(start[0], start[2], steps), closure::isClosedBy)),
+                            false);
                 }
             }
         }
@@ -158,7 +163,8 @@ public final class CycleSearch {
                         new BackInTime(order, backwards, start));
                 if (found.isPresent()) {
                     budget -= Math.min(budget, walk.looked());
-                    return new Found(found.map(steps -> closed(order.kind(), steps)), !isOver);
+                    return new Found(
+                            found.map(steps -> simple(closed(order.kind(), steps))), !isOver);
                 }
                 if (walk.wasCut()) {
                     left.add(start);
@@ -211,20 +217,29 @@ public final class CycleSearch {
         }
     }
 
-    private static Cycle closed(int origin, int kind, List<Cycle.Step> path) {
+    private static List<Cycle.Step> closed(int origin, int kind, List<Cycle.Step> path) {
         List<Cycle.Step> steps = new ArrayList<>(path.subList(0, path.size() - 1));
         steps.add(0, new Cycle.Step(origin, kind));
-        return simple(steps);
+        return steps;
     }
 
-    private static Cycle closed(int kind, List<Cycle.Step> path) {
+    private static List<Cycle.Step> closed(int kind, List<Cycle.Step> path) {
         List<Cycle.Step> steps = new ArrayList<>(path.subList(0, path.size() - 1));
         steps.add(new Cycle.Step(path.get(path.size() - 1).node(), kind));
-        return simple(steps);
+        return steps;
     }
 
     /** The closed path without its loops. */
     private static Cycle simple(List<Cycle.Step> closed) {
+        return simple(closed, loop -> false);
+    }
+
+    /**
+     * The first loop of a closed path that will do, or the path without its loops. Two
+     * anti-dependencies that are apart in the path may meet in a loop or in the rest, never in
+     * both.
+     */
+    private static Cycle simple(List<Cycle.Step> closed, Predicate<List<Cycle.Step>> willDo) {
         List<Cycle.Step> steps = new ArrayList<>();
         Map<Integer, Integer> places = new LinkedHashMap<>();
         for (Cycle.Step step : closed) {
@@ -232,6 +247,9 @@ public final class CycleSearch {
             if (before != null) {
                 // What lies between leads from this node to itself.
                 List<Cycle.Step> loop = steps.subList(before, steps.size());
+                if (willDo.test(loop)) {
+                    return new Cycle(List.copyOf(loop));
+                }
                 loop.forEach(inLoop -> places.remove(inLoop.node()));
                 loop.clear();
             }

@@ -48,6 +48,7 @@ final class RegisterOrder {
         int[] first = new int[transactions.size()];
         int[] last = new int[transactions.size()];
         Arrays.fill(first, -1);
+        Arrays.fill(last, -1);
         Set<Integer> touching = new LinkedHashSet<>();
         for (int i = 0; i < writers.size(); i++) {
             int id = writers.get(i).id();

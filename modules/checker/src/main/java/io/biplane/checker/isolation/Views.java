@@ -62,6 +62,9 @@ final class Views {
         decide(Visibility.ATOMIC_VIEW, open);
         // Who does not see what his own transaction did before can still see all its causes.
         decide(Visibility.OWN_WRITES, open);
+        if (!isList() && hasInternal() && isUndecided(Visibility.OWN_WRITES)) {
+            transactions.stream().filter(Txn::isOk).forEach(this::checkOverwritten);
+        }
         Visibility.Answer causal = answer(Visibility.CAUSAL);
         if (!(causal instanceof Visibility.Holds)) {
             // The weakest that is violated says most.
@@ -96,6 +99,26 @@ final class Views {
         if (isUndecided(Visibility.ATOMIC_READS)) {
             observe();
             take(Visibility.ATOMIC_READS, answer(Visibility.ATOMIC_READS), new ArrayList<>());
+        }
+    }
+
+    /** Demands are made of transactions, so they cannot tell two writes of one apart. */
+    private void checkOverwritten(Txn txn) {
+        Map<Object, List<Object>> written = new LinkedHashMap<>();
+        for (Txn.Step step : txn.steps()) {
+            List<Object> own = written.computeIfAbsent(step.key(), key -> new ArrayList<>());
+            if (!step.isRead()) {
+                own.add(step.value());
+            } else if (own.contains(step.value())
+                    && own.lastIndexOf(step.value()) < own.size() - 1) {
+                findings.add(
+                        kind(Visibility.OWN_WRITES),
+                        step.key(),
+                        () -> txn.label() + " read " + step.value() + " from " + step.key()
+                                + ", which it had overwritten itself",
+                        txn);
+                return;
+            }
         }
     }
 

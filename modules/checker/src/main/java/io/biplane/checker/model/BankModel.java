@@ -103,8 +103,12 @@ public final class BankModel implements Model<BankModel.Balances> {
     public static BankModel of(List<Operation> history, Rules rules) {
         BankModel model = new BankModel(rules, new LinkedHashMap<>());
         rules.first.keySet().forEach(model::meet);
+        // Unless a read has shown all accounts, one may be named by an unknown transfer alone.
+        boolean areAllShown = history.stream()
+                .anyMatch(
+                        read -> read.isOk() && !read.f().equals("transfer") && model.isWhole(read));
         for (Operation operation : history) {
-            if (!operation.isOk()) {
+            if (!operation.isOk() && (areAllShown || !operation.isPossible())) {
                 continue;
             }
             try {

@@ -142,7 +142,7 @@ final class Clocks {
                 join(clock, step, unit);
                 demand(clock, step, unit);
             } else if (unit.isLast(i)) {
-                clock[unit.line] = unit.numbers.get(step.key());
+                raise(clock, unit.line, unit.numbers.get(step.key()));
                 unit.clocks.put(step.key(), known(clock));
             }
         }

@@ -134,6 +134,10 @@ class AgainstAllViewsTest {
                 Arguments.of("read-your-writes", false, "0 w x 1\n0 r x nil"),
                 Arguments.of("read-your-writes", false, "0 w x 1 r x nil w x 2"),
                 Arguments.of("causal", false, "0 w x 1 r x nil w x 2"),
+                Arguments.of("read-your-writes", false, "0 w x 1 w x 2 r x 1"),
+                Arguments.of("read-your-writes", true, "0 w x 1 r x 1 w x 2"),
+                // A write of its own takes nothing from what a session has seen.
+                Arguments.of("pram", false, "0 r x 1\n0 w z 1 r y nil\n0 w y 1 w x 1"),
                 Arguments.of("monotonic-reads", true, "0 w x 1\n0 r x nil"),
                 Arguments.of("pram", false, "0 w x 1\n0 w x 2\n1 r x 2\n1 r x 1"),
                 Arguments.of("pram", false, "0 w x 1\n0 w y 2\n1 r y 2\n1 r x nil"),

@@ -313,7 +313,13 @@ final class AllViews {
             boolean isOwn = write.txn == read.txn && write.number < read.number;
             if (write.key.equals(read.key) && (isFinal(write) || isOwn)) {
                 List<Step> order = orders.get(write.key);
-                boolean isBelow = !(read.value instanceof Nil)
+                boolean isOverwritten = isOwn
+                        && level.includes(Level.READ_YOUR_WRITES)
+                        && !(read.value instanceof Nil)
+                        && writer(read).txn == write.txn
+                        && writer(read).number < write.number;
+                boolean isBelow = !isOverwritten
+                        && !(read.value instanceof Nil)
                         && (writer(read).txn == write.txn
                                 || order.indexOf(write) < order.indexOf(writer(read)));
                 if (!isBelow) {

@@ -40,6 +40,23 @@ class AnomalyExamplesTest {
         judgeWithoutBudget(example);
     }
 
+    /** The path that is found crosses itself, and only its loop is forbidden at this level. */
+    @Test
+    void without_any_budget_a_loop_within_a_closed_path_is_not_lost() throws Exception {
+        Verdict verdict = IsolationChecker.check(
+                Transactions.of("""
+                        0 |--| ok ra_ rd1
+                        1 |--| ok wa1 wb1 rc1 rd_
+                        2 |--| ok rb1 re_
+                        3 |--| ok we1 wc1
+                        4 |--| ok wd1"""),
+                TxnWorkload.RW_REGISTER,
+                IsolationChecker.Question.of(Level.SNAPSHOT_ISOLATION),
+                0,
+                VersionOrders.Budget.FULL);
+        assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(Validity.INVALID);
+    }
+
     private static void judgeWithoutBudget(Example example) throws Exception {
         for (Level level : Level.ofCycles()) {
             Verdict verdict = IsolationChecker.check(

@@ -223,6 +223,21 @@ class OpenOrdersTest {
                 .isEqualTo(kind.isEmpty() ? List.of() : List.of(kind));
     }
 
+    @ParameterizedTest
+    @CsvSource({"SEQUENTIAL_KEYS", "LINEARIZABLE_KEYS"})
+    void when_nothing_is_read_after_a_write_then_versions_are_cyclic(Guarantee guarantee)
+            throws Exception {
+        Verdict verdict = IsolationChecker.check(
+                Transactions.of("""
+                        0 |--|      ok wx1
+                        0      |--| ok rx_"""),
+                TxnWorkload.RW_REGISTER,
+                new Question(Level.READ_UNCOMMITTED, Set.of(guarantee), false));
+        assertThat(verdict.anomalies())
+                .extracting(Anomaly::kind)
+                .containsExactly("cyclic-versions");
+    }
+
     @Test
     void writes_that_follow_reads_in_a_circle_are_cyclic_versions() throws Exception {
         Verdict verdict = IsolationChecker.check(

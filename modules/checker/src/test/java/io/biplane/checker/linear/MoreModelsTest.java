@@ -231,6 +231,23 @@ class MoreModelsTest {
         }
     }
 
+    @Test
+    void an_unknown_transfer_may_have_gone_to_an_account_that_nobody_reads() throws Exception {
+        List<Event> events = new ArrayList<>();
+        ask(events, "read", List.of("a"), List.of(List.of("a", 10L)));
+        for (EventType type : List.of(EventType.INVOKE, EventType.INFO)) {
+            long index = events.size();
+            events.add(new Event(
+                    index, 1, type, "transfer", List.of("a", "b", 5L), index, Context.NONE));
+        }
+        ask(events, "read", List.of("a"), List.of(List.of("a", 5L)));
+        List<Operation> history = Operations.pair(events);
+        expect(
+                LinearizabilityChecker.check(
+                        history, BankModel.of(history, NO_RULES), Limits.DEFAULT),
+                true);
+    }
+
     private static void ask(List<Event> events, String f, Object input, Object output) {
         for (EventType type : List.of(EventType.INVOKE, EventType.OK)) {
             Object value = type == EventType.OK ? output : input;
