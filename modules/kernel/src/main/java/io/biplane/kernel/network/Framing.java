@@ -75,7 +75,8 @@ final class Framing {
         // for it the reference that was written stands in.
         ActorRefs refs = address -> {
             ActorRef<?> own = written.next();
-            return living.apply(address).orElse(own);
+            // A guardian has no uid that would tell it from that of its host's next process.
+            return address.uid() == 0 ? own : living.apply(address).orElse(own);
         };
         return wrapped(message, codecs.get().read(frame, refs));
     }

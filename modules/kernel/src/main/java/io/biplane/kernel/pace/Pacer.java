@@ -94,7 +94,7 @@ public final class Pacer {
         change(() -> controls.steps++);
     }
 
-    /** Ends {@link #runUntil} soon. */
+    /** Ends {@link #runUntil} soon; the next one, if its thread has not got there yet. */
     public void stop() {
         change(() -> controls.stopped = true);
     }
@@ -111,9 +111,8 @@ public final class Pacer {
     public void runUntil(long atNanos) {
         synchronized (controls) {
             controls.changed = true;
-            controls.stopped = false;
         }
-        while (isBefore(atNanos) && !isStopped()) {
+        while (!takeStop() && isBefore(atNanos)) {
             letIn();
             double speed = takeSpeed();
             if (speed == 0) {
@@ -143,9 +142,11 @@ public final class Pacer {
         return simulation.nowNanos() < atNanos || simulation.isDueBy(atNanos);
     }
 
-    private boolean isStopped() {
+    private boolean takeStop() {
         synchronized (controls) {
-            return controls.stopped;
+            boolean isStopped = controls.stopped;
+            controls.stopped = false;
+            return isStopped;
         }
     }
 

@@ -127,7 +127,7 @@ public final class EventQueue {
             return freeSlots[--freeCount];
         }
         if (slotCount == slots.length) {
-            if (slotCount > SLOT_MASK >> 1) {
+            if (slotCount > SLOT_MASK) {
                 throw new IllegalStateException("more than " + slotCount + " events wait");
             }
             slots = Arrays.copyOf(slots, slotCount * 2);

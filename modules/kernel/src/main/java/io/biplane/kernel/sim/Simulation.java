@@ -190,6 +190,7 @@ public final class Simulation implements AutoCloseable {
      *     later call throws the same
      */
     public void runUntil(long atNanos) {
+        throwIfFailed();
         enter(() -> {
             inbox.callBegins();
             while (carryOut(atNanos)) {
@@ -220,6 +221,7 @@ public final class Simulation implements AutoCloseable {
      * @return whether there was one
      */
     public boolean stepWithin(long limitNanos) {
+        throwIfFailed();
         boolean[] done = {false};
         inbox.callBegins();
         enter(() -> done[0] = carryOut(limitNanos));

@@ -184,4 +184,14 @@ class PacerTest {
         assertThat(instants).containsExactly(session.get(0).atNanos());
         assertThat(replay.trace().digest()).isEqualTo(simulation.trace().digest());
     }
+
+    /** A session that is closed at once may be ahead of its simulation's thread. */
+    @Test
+    void when_itIsStoppedBeforeItRuns_then_thatRunEndsAndTheNextGoesOn() {
+        pacer.stop();
+        pacer.runUntil(10 * MS);
+        assertThat(simulation.nowNanos()).isZero();
+        pacer.runUntil(10 * MS);
+        assertThat(simulation.nowNanos()).isEqualTo(10 * MS);
+    }
 }

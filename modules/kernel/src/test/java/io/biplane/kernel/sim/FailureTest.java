@@ -190,4 +190,19 @@ class FailureTest {
         assertThatThrownBy(() -> simulation.runUntil(MS))
                 .hasMessageContaining("a message came from thread foreign");
     }
+
+    @Test
+    void when_aStoppedRunIsAskedToGoOn_then_nothingMoreHappens() {
+        boolean[] hasGoneOn = {false};
+        try (Simulation stopped = Simulation.builder().seed(1).build()) {
+            stopped.after(1, () -> {
+                throw new IllegalStateException("planted");
+            });
+            stopped.after(2, () -> hasGoneOn[0] = true);
+            assertThatThrownBy(() -> stopped.runUntil(5)).isInstanceOf(RunStopped.class);
+            assertThatThrownBy(() -> stopped.runUntil(5)).isInstanceOf(RunStopped.class);
+            assertThatThrownBy(stopped::step).isInstanceOf(RunStopped.class);
+        }
+        assertThat(hasGoneOn[0]).isFalse();
+    }
 }

@@ -202,4 +202,37 @@ class WireTest {
             assertThat(seen).containsExactly("first", "n2/", "again");
         }
     }
+
+    /** The question is passed on after its asker has died, so it is read from bytes anew. */
+    @Test
+    void when_aGuardiansReferenceOutlivesItsProcess_then_theNextOneIsNotAnswered() {
+        try (Simulation run = simulate(true)) {
+            run.addHost("n3", HostSpec.defaults()).boot(WireTest::answering);
+            run.host("n2")
+                    .boot(services -> Behaviors.<Question>setup(context -> {
+                        services.transport().bind("in", context.getSelf());
+                        return Behaviors.receiveMessage(question -> Behaviors.withTimers(timers -> {
+                            timers.startSingleTimer(question, Duration.ofMillis(50));
+                            return Behaviors.receiveMessage(due -> {
+                                services.transport().send("n3", "in", due);
+                                return Behaviors.ignore();
+                            });
+                        }));
+                    }));
+            run.host("n1")
+                    .boot(services -> Behaviors.<Answer>setup(context -> {
+                        services.transport().send("n2", "in", new Question(1, context.getSelf()));
+                        return Behaviors.ignore();
+                    }));
+            run.runUntil(20 * MS);
+            run.host("n1").kill();
+            run.host("n1")
+                    .boot(services -> Behaviors.<Answer>receiveMessage(answer -> {
+                        seen.add(answer.toString());
+                        return Behaviors.same();
+                    }));
+            run.runUntil(200 * MS);
+        }
+        assertThat(seen).isEmpty();
+    }
 }
