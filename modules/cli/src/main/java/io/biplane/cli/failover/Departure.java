@@ -77,10 +77,9 @@ enum Departure {
                     virtual_clusters: { main: { ranges: 10 } }
                 load: { kv: { workload: kv, clients: 10, statements: 300, read_percent: 70, %s } }
                 warmup: 0s
-                horizon: %s
+                horizon: 40s
                 timeline:
-                %s""".formatted(
-                this == ZONE_LOSS ? 6 : NODES, isVirtualized, rate(), horizon(), timeline());
+                %s""".formatted(this == ZONE_LOSS ? 6 : NODES, isVirtualized, rate(), timeline());
     }
 
     /** Queries over all ranges are what feels a drain; there are enough of them to meet it. */
@@ -92,12 +91,14 @@ enum Departure {
         };
     }
 
-    private String horizon() {
-        return switch (this) {
-            case DRAIN -> "4500ms";
-            case ROLLING_RESTART -> "38s";
-            case ZONE_LOSS -> "11s";
-        };
+    /** When all is over that is felt, unless a lease is late. */
+    long watchedNanos() {
+        return 1_000_000L
+                * switch (this) {
+                    case DRAIN -> 4_400;
+                    case ROLLING_RESTART -> 37_900;
+                    case ZONE_LOSS -> 10_900;
+                };
     }
 
     private String timeline() {

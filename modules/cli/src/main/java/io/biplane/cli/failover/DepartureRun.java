@@ -3,6 +3,7 @@ package io.biplane.cli.failover;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.node.change.NodeChange;
@@ -27,7 +28,14 @@ final class DepartureRun implements RunObserver {
     /** Of a session that its client closed. */
     private static final String BY_CLIENT = "client";
 
+    /** Time for what has waited for a lease to be answered. Our choice. */
+    private static final long ANSWER_NANOS = 2_000_000_000L;
+
     private final long seed;
+
+    /** Who took each range's lease last. */
+    private final Map<RangeId, String> holders = new TreeMap<>();
+
     private final Map<Felt, List<Phase.Sample>> felt = new EnumMap<>(Felt.class);
     /** Since when hosts have been going, those that are not back. */
     private final TreeMap<String, Long> going = new TreeMap<>();
@@ -46,10 +54,18 @@ final class DepartureRun implements RunObserver {
     private final Map<Phase.Sample, Long> elections = new LinkedHashMap<>();
 
     private final List<RawSample> operations = new ArrayList<>();
+    private final List<RangeId> stranded = new ArrayList<>();
+    private long watchedNanos;
     private boolean isOver;
 
-    DepartureRun(long seed) {
+    /**
+     * Of one seed.
+     *
+     * @param watchedNanos until when it is watched at least, from the run's zero on
+     */
+    DepartureRun(long seed, long watchedNanos) {
         this.seed = seed;
+        this.watchedNanos = watchedNanos;
         for (Felt phase : Felt.values()) {
             felt.put(phase, new ArrayList<>());
         }
@@ -65,6 +81,13 @@ final class DepartureRun implements RunObserver {
 
     @Override
     public void simulationMade(Scenario scenario, Simulation simulation) {
+        // From the trace itself, since leases are first taken before the run's zero.
+        simulation.trace().onStateChange(event -> {
+            if (event instanceof TraceEvent.StateChanged changed
+                    && changed.change() instanceof KvServerChange.LeaseAcquired lease) {
+                holders.put(lease.range(), changed.host());
+            }
+        });
         simulation.trace().onMeasurement((host, measurement) -> {
             if (measurement instanceof LeaseMeasurement.Campaigned begun && !going.isEmpty()) {
                 campaigns.merge(begun.range(), 1L, Long::sum);
@@ -74,7 +97,26 @@ final class DepartureRun implements RunObserver {
 
     @Override
     public void progress(Scenario scenario, long atNanos) {
-        isOver |= atNanos >= scenario.horizonNanos() - FailoverRun.LAST_LOOK_NANOS;
+        if (isOver) {
+            return;
+        }
+        // Not at the end: there all nodes go.
+        stranded.clear();
+        holders.forEach((range, host) -> {
+            if (going.containsKey(host)) {
+                stranded.add(range);
+            }
+        });
+        if (!stranded.isEmpty() && !killed.isEmpty()) {
+            watchedNanos = Math.max(watchedNanos, atNanos + ANSWER_NANOS);
+        }
+        isOver = atNanos >= scenario.horizonNanos() - FailoverRun.LAST_LOOK_NANOS
+                || atNanos >= watchedNanos && stranded.isEmpty();
+    }
+
+    /** Ranges whose lease was still with a node that had gone when the run ended. */
+    List<RangeId> stranded() {
+        return stranded;
     }
 
     @Override

@@ -31,6 +31,9 @@ final class DepartureTable {
                 }
             }
         }
+        if (runs.stream().anyMatch(run -> !run.stranded().isEmpty())) {
+            rows.unexplained(cell, "a lease that no other node has taken");
+        }
         rows.note(departure.words() + ": " + departure.remark());
         long errors = runs.stream().mapToLong(DepartureRun::errors).sum();
         if (errors > 0) {

@@ -188,7 +188,7 @@ public final class FailoverCommand implements Callable<Integer> {
             VariantThreads threads,
             DepartureTable table) {
         SeededRun<DepartureRun> run = (engine, runSeed) -> {
-            DepartureRun watch = new DepartureRun(runSeed);
+            DepartureRun watch = new DepartureRun(runSeed, departure.watchedNanos());
             run(engine, header(departure.scenario(isVirtualized), runSeed), watch, watch::isOver);
             watch.end();
             return watch;
