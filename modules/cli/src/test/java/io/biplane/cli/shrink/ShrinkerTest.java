@@ -20,6 +20,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -179,6 +180,67 @@ class ShrinkerTest {
                 .extracting(step -> step.id())
                 .containsExactly("second", "fourth");
         assertThat(shrunk.text()).contains("at: 700ms", "after: second");
+    }
+
+    @Test
+    void when_aChainBeginsWithAState_then_itsFirstLinkCanGo() throws Exception {
+        String chain = """
+                scenario: a chain
+                clusters: { east: { nodes: 3 } }
+                timeline:
+                  - { when: drained(n1), id: first, restart: n1 }
+                  - { after: first, id: second, restart: n2 }
+                horizon: 40s
+                """;
+
+        Shrunk shrunk =
+                shrink(engine(scenario -> has(scenario, "second"), scenario -> false), 1, chain);
+
+        assertThat(shrunk.scenario().timeline())
+                .extracting(step -> step.id())
+                .containsExactly("second");
+    }
+
+    /** Each of the two would make a file that is refused, and the run as long as it was. */
+    @Test
+    void a_cut_takes_quiet_windows_and_waiting_steps_that_lie_behind_it() throws Exception {
+        Tree file = ScenarioFile.parse("late.yaml", """
+                scenario: much comes later
+                clusters: { east: { nodes: 3 } }
+                budget: { quiet: [[1s, 2s], [30s, 38s]] }
+                timeline:
+                  - { at: 10s, id: outage, kill: n1, for: 10s }
+                  - { after: outage, id: second, pause: n2, for: 1s }
+                  - { after: second, id: third, pause: n3, for: 1s }
+                  - { at: 3s, id: early, pause: n3, for: 1s }
+                  - { after: early, wait: 10s, id: in-time, pause: n3, for: 1s }
+                horizon: 40s
+                """, Overrides.NONE).shortened(1);
+
+        String cut = TreeWriter.write(Cuts.until(file, 15_000_000_000L));
+
+        Scenario scenario =
+                new Judge(BREAKS_BOUNDS, "late.yaml", "test").read(cut).orElseThrow();
+        assertThat(scenario.timeline())
+                .extracting(step -> step.id())
+                .containsExactlyInAnyOrder("outage", "early", "in-time");
+        assertThat(cut).contains("1s, 2s").doesNotContain("38s");
+    }
+
+    @Test
+    void even_latencies_have_no_spread_however_it_was_written() throws Exception {
+        Tree file = ScenarioFile.parse("uneven.yaml", """
+                scenario: uneven
+                clusters: { east: { nodes: 3 }, west: { nodes: 3 } }
+                network: { between_clusters: 20ms +- 2ms }
+                disk: { sync: 5ms..20ms }
+                """, Overrides.NONE).shortened(1);
+
+        Tree even = Cuts.withEvenLatencies(file);
+
+        assertThat(TreeWriter.write(even))
+                .contains("between_clusters: 20ms", "sync: 12.5ms")
+                .doesNotContain("+-", "..");
     }
 
     /** The budget is over after the first smaller run: the names take no run of their own. */

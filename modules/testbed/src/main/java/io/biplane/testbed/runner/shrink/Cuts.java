@@ -1,10 +1,12 @@
 package io.biplane.testbed.runner.shrink;
 
+import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.syntax.Overlay;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Ways to make a scenario file smaller. Each gives a new tree, which need not be a file that can
@@ -38,6 +41,7 @@ public final class Cuts {
     private static final String AT = StepKeys.AT.name();
     private static final String AFTER = StepKeys.AFTER.name();
     private static final String FOR = StepKeys.FOR.name();
+    private static final String HEAL = VerbKeys.HEAL.word();
     private static final SourcePosition NOWHERE = new SourcePosition("shrunk", 1, 1, "");
 
     private Cuts() {}
@@ -99,7 +103,10 @@ public final class Cuts {
             return with(step, first.at(AFTER).get(), AFTER);
         }
         Tree free = Overlay.without(Overlay.without(step, AFTER), StepKeys.WAIT.name());
-        return first.at(AT).map(at -> with(free, at, AT)).orElse(step);
+        return Stream.of(AT, StepKeys.WHEN.name())
+                .flatMap(key -> first.at(key).map(trigger -> with(free, trigger, key)).stream())
+                .findFirst()
+                .orElse(step);
     }
 
     private static Optional<String> text(Tree tree, String key) {
@@ -113,14 +120,14 @@ public final class Cuts {
         List<Tree> steps = new ArrayList<>();
         for (Tree step : steps(file)) {
             OptionalLong at = nanos(step, AT);
-            if (at.isEmpty() || at.getAsLong() < endNanos) {
+            if (earliest(step, steps(file)) < endNanos) {
                 boolean isLonger =
                         at.isPresent() && at.getAsLong() + nanos(step, FOR).orElse(0) > endNanos;
                 steps.add(isLonger ? lasting(step, endNanos - at.getAsLong()) : step);
             }
         }
         Tree cut = with(
-                withSteps(file, steps),
+                withQuietBefore(withSteps(file, steps), endNanos),
                 scalar(DurationText.print(endNanos)),
                 ScenarioKeys.HORIZON.name());
         for (String load : file.at(LOAD).map(Tree::keys).orElse(List.of())) {
@@ -132,6 +139,36 @@ public final class Cuts {
             }
         }
         return cut;
+    }
+
+    /** No run has the step fire before this. Steps of a file that was read wait in no circle. */
+    private static long earliest(Tree step, List<Tree> all) {
+        // What is healed may be over at once.
+        boolean mayHeal = all.stream().anyMatch(other -> other.at(HEAL).isPresent());
+        long awaited = all.stream()
+                .filter(other -> text(step, AFTER).isPresent()
+                        && text(step, AFTER).equals(text(other, StepKeys.ID.name())))
+                .mapToLong(other ->
+                        earliest(other, all) + (mayHeal ? 0 : length(other).orElse(0)))
+                .max()
+                .orElse(0);
+        return nanos(step, AT)
+                .orElse(awaited + nanos(step, StepKeys.WAIT.name()).orElse(0));
+    }
+
+    /** A window that has begun stays whole: a shorter one would demand recovery sooner. */
+    private static Tree withQuietBefore(Tree file, long endNanos) {
+        List<String> path = List.of(ScenarioKeys.BUDGET.name(), BudgetKeys.QUIET.name());
+        if (!(file.at(path.get(0), path.get(1)).orElse(file) instanceof Tree.Sequence windows)) {
+            return file;
+        }
+        List<Tree> begun = windows.items().stream()
+                .filter(window -> !(window instanceof Tree.Sequence times)
+                        || nanos(times.items().get(0)).orElse(0) < endNanos)
+                .toList();
+        return begun.isEmpty()
+                ? Overlay.without(file, path)
+                : with(file, new Tree.Sequence(begun, NOWHERE), path.get(0), path.get(1));
     }
 
     /** The step with a node's name wherever it takes any. */
@@ -195,7 +232,11 @@ public final class Cuts {
     }
 
     private static OptionalLong nanos(Tree tree, String key) {
-        if (!(tree.at(key).orElse(tree) instanceof Tree.Scalar scalar)) {
+        return tree.at(key).map(Cuts::nanos).orElse(OptionalLong.empty());
+    }
+
+    private static OptionalLong nanos(Tree value) {
+        if (!(value instanceof Tree.Scalar scalar)) {
             return OptionalLong.empty();
         }
         try {
@@ -327,6 +368,7 @@ public final class Cuts {
         for (SchemaKey<?> key : List.of(
                 EnvironmentKeys.WITHIN_ZONE,
                 EnvironmentKeys.BETWEEN_ZONES,
+                EnvironmentKeys.BETWEEN_CLUSTERS,
                 EnvironmentKeys.CLIENTS)) {
             even = withoutSpread(even, ScenarioKeys.NETWORK.name(), key);
         }
@@ -345,7 +387,12 @@ public final class Cuts {
                 .filter(Tree.Scalar.class::isInstance)
                 .map(there -> ((Tree.Scalar) there).text())
                 .orElse(key.defaultText().orElse(""));
-        String middle = written.replaceAll(" ?(±|\\+-).*", "");
+        String[] ends = written.split(" ?\\.\\. ?");
+        String middle = ends.length == 2
+                ? DurationText.print((nanos(scalar(ends[0])).orElseThrow()
+                                + nanos(scalar(ends[1])).orElseThrow())
+                        / 2)
+                : written.replaceAll(" ?(±|\\+-).*", "");
         return middle.equals(written) ? file : with(file, scalar(middle), section, key.name());
     }
 }
