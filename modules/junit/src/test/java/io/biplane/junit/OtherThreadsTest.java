@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** Threads that byte code does not show, or that are allowed, are found while a test runs. */
 class OtherThreadsTest {
@@ -75,7 +76,10 @@ class OtherThreadsTest {
         }
     }
 
-    /** Both tests run at the same time, and one of them leaves a thread behind. */
+    /**
+     * Both tests run at the same time, and one of them leaves a thread behind. They wait for each
+     * other with a limit: a long {@code join()} is taken for a test that hangs.
+     */
     static class Neighbours {
         static final CompletableFuture<Boolean> TIDY_RUNS = new CompletableFuture<>();
         static final CompletableFuture<ExecutorService> LEFT = new CompletableFuture<>();
@@ -84,19 +88,19 @@ class OtherThreadsTest {
 
     static class Untidy {
         @BiplaneTest(seeds = 1)
-        void test(Simulation simulation) {
+        void test(Simulation simulation) throws Exception {
             simulation.runFor(1);
-            Neighbours.TIDY_RUNS.join();
+            Neighbours.TIDY_RUNS.get(5, TimeUnit.MINUTES);
             Neighbours.LEFT.complete(pool("forgotten", false));
         }
     }
 
     static class Tidy {
         @BiplaneTest(seeds = 1)
-        void test(Simulation simulation) {
+        void test(Simulation simulation) throws Exception {
             simulation.runFor(1);
             Neighbours.TIDY_RUNS.complete(true);
-            Neighbours.LEFT.join();
+            Neighbours.LEFT.get(5, TimeUnit.MINUTES);
             Neighbours.LIBRARY.complete(pool("as-a-library-starts-it", true));
             pool("ended", false).shutdown();
         }

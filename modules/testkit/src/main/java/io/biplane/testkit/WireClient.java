@@ -1,5 +1,6 @@
 package io.biplane.testkit;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -48,7 +49,7 @@ public final class WireClient implements AutoCloseable {
         tcp.setTcpNoDelay(true);
         this.socket = tcp;
         this.in = new DataInputStream(tcp.getInputStream());
-        this.out = new DataOutputStream(tcp.getOutputStream());
+        this.out = new DataOutputStream(new BufferedOutputStream(tcp.getOutputStream()));
     }
 
     /** Connects to a unix socket; nothing is sent yet. */
@@ -56,7 +57,7 @@ public final class WireClient implements AutoCloseable {
         SocketChannel local = SocketChannel.open(UnixDomainSocketAddress.of(file));
         this.socket = local;
         this.in = new DataInputStream(Channels.newInputStream(local));
-        this.out = new DataOutputStream(Channels.newOutputStream(local));
+        this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(local)));
     }
 
     /**

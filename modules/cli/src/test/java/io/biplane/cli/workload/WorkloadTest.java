@@ -40,8 +40,17 @@ class WorkloadTest {
                     return super.read(bytes, from, length);
                 }
             });
-            FutureTask<Integer> demo = new FutureTask<>(() ->
-                    session.run("demo", "--nodes", "1", "--listening-url-file", url.toString()));
+            // Not the default ports, for which the demos of other tests may reach at the same time.
+            FutureTask<Integer> demo = new FutureTask<>(() -> session.run(
+                    "demo",
+                    "--nodes",
+                    "1",
+                    "--sql-port",
+                    "27257",
+                    "--http-port",
+                    "27280",
+                    "--listening-url-file",
+                    url.toString()));
             new Thread(demo).start();
             assertThat(asked.await(120, TimeUnit.SECONDS)).isTrue();
             String server = Files.readString(url).strip();

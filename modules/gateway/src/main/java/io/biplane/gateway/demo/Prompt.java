@@ -96,7 +96,8 @@ final class Prompt implements LiveSession.Listener {
         synchronized (state) {
             type(session, line);
             boolean isAnswered = await(PAUSED_MILLIS);
-            if (!isAnswered && !session.isPaused()) {
+            // What controls time needs none of it: its answer is only late.
+            if (!isAnswered && (!session.isPaused() || needsNoTime(line))) {
                 isAnswered = await(terminal.isInteractive() ? TYPED_MILLIS : Long.MAX_VALUE);
             }
             if (!isAnswered && !isOver()) {
@@ -107,6 +108,10 @@ final class Prompt implements LiveSession.Listener {
                                         : "no answer yet; it comes when there is one\n");
             }
         }
+    }
+
+    private static boolean needsNoTime(String line) {
+        return line.strip().matches("\\\\time\\s+(resume|pause)");
     }
 
     /** Waits until the user wants to end. */

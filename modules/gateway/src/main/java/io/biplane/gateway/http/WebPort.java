@@ -50,6 +50,8 @@ final class WebPort implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads;
     private final WrongPort postgres;
+    /** The system keeps a closed port for as long as a thread waits at it. */
+    private final CompletableFuture<Void> accepting;
 
     private WebPort(
             ServerSocket port, HttpServer server, ExecutorService threads, WrongPort postgres) {
@@ -57,6 +59,7 @@ final class WebPort implements AutoCloseable {
         this.server = server;
         this.threads = threads;
         this.postgres = postgres;
+        this.accepting = CompletableFuture.runAsync(this::accept, threads);
     }
 
     /**
@@ -80,9 +83,7 @@ final class WebPort implements AutoCloseable {
             server.setExecutor(threads);
             server.createContext("/", routes);
             server.start();
-            WebPort opened = new WebPort(port, server, threads, postgres);
-            threads.execute(opened::accept);
-            return opened;
+            return new WebPort(port, server, threads, postgres);
         } catch (IOException taken) {
             port.close();
             throw taken;
@@ -100,7 +101,7 @@ final class WebPort implements AutoCloseable {
         try {
             return Optional.of(port.accept());
         } catch (IOException nobody) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(port.isClosed() ? 0 : PAUSE_NANOS);
             return Optional.empty();
         }
     }
@@ -167,5 +168,6 @@ final class WebPort implements AutoCloseable {
             throw new UncheckedIOException(failure);
         }
         server.stop(0);
+        accepting.join();
     }
 }

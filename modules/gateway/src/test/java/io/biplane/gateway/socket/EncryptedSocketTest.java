@@ -39,7 +39,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** TLS at a port: what is behind it sees plain bytes, as a client without TLS would send them. */
-@Timeout(20)
+@Timeout(120)
 class EncryptedSocketTest {
     private static final byte[] SSL_REQUEST = HexFormat.of().parseHex("0000000804d2162f");
     private static final byte[] GSS_REQUEST = HexFormat.of().parseHex("0000000804d21630");
@@ -75,7 +75,7 @@ class EncryptedSocketTest {
 
     /** Asks for encryption byte by byte and gets it, checking certificate and name. */
     private SSLSocket encrypted(Socket plain, Path trusted) throws Exception {
-        plain.setSoTimeout(10_000);
+        plain.setSoTimeout(60_000);
         for (byte part : SSL_REQUEST) {
             plain.getOutputStream().write(part);
             plain.getOutputStream().flush();

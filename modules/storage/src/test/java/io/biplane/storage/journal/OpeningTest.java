@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
+import akka.actor.Identify;
 import akka.actor.Props;
 import akka.persistence.AtomicWrite;
 import akka.persistence.DeleteMessagesSuccess;
@@ -138,7 +139,7 @@ class OpeningTest {
         ActorSystem system = world.system();
         CompletableFuture<Void> opened = new CompletableFuture<>();
         ActorRef echo = system.actorOf(Props.create(Echo.class, Echo::new).withDispatcher("one"));
-        world.ask(echo, "started"); // the opening is asked for
+        world.ask(world.journal(), new Identify(1)); // it has started, and asked for the opening
         system.dispatchers().lookup("held").execute(() -> opened.complete(null));
         system.stop(world.journal());
         while (!world.journal().isTerminated()) {
@@ -150,6 +151,7 @@ class OpeningTest {
                 ChronicleEntries.inFile(directory, "journal", ChronicleSizing.JOURNAL)) {
             assertThat(free.wasRecovered()).isFalse();
         }
+        world.awaitSnapshots();
         world.terminate();
     }
 

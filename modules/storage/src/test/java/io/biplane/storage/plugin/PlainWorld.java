@@ -90,6 +90,7 @@ public final class PlainWorld implements Plugins {
 
                 akka.actor.serializers.text = "io.biplane.storage.plugin.TextEventSerializer"
                 akka.actor.serialization-bindings."io.biplane.storage.plugin.TextEvent" = text
+                akka.logger-startup-timeout = 60s
                 akka.loglevel = off
                 akka.stdout-loglevel = off
                 """.formatted(directory))
@@ -239,10 +240,15 @@ public final class PlainWorld implements Plugins {
     public void close() {
         inbox.clear();
         ask(journal, new JournalProtocol.ReplayMessages(1, 0, 0, "none", probe));
+        awaitSnapshots();
+        terminate();
+    }
+
+    /** Waits until the files of snapshots are open, or have failed to. */
+    public void awaitSnapshots() {
         ask(
                 snapshots,
                 new SnapshotProtocol.LoadSnapshot("none", SnapshotSelectionCriteria.latest(), 1));
-        terminate();
     }
 
     /** Ends the system at once. */

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
@@ -99,16 +99,21 @@ final class BiplaneEngineTest {
     @Test
     void together_a_crash_is_told_when_all_are_over() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(3);
-        RunRequest request = request(failingAt(50)).on(threads);
+        List<Future<?>> tasks = new ArrayList<>();
+        RunRequest request = request(failingAt(50)).on(task -> {
+            tasks.add((Future<?>) task);
+            threads.execute(task);
+        });
 
         RunCrashed crash = catchThrowableOfType(
                 RunCrashed.class, () -> new BiplaneEngine(true).run(request, observer));
 
+        assertThat(tasks)
+                .as("nothing goes on when the engine has answered")
+                .hasSize(3)
+                .allMatch(Future::isDone);
         assertThat(crash).hasMessage("planted");
         threads.shutdown();
-        assertThat(threads.awaitTermination(1, TimeUnit.SECONDS))
-                .as("nothing goes on when the engine has answered")
-                .isTrue();
     }
 
     @Test
