@@ -133,19 +133,13 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>${warnings.fail}</failOnWarning>
             <fork>false</fork>
+            <proc>none</proc>
             <compilerArgs>
               <!-- Text joined by a call site of its own costs a millisecond at its first use (docs/start-up.md). -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
               <!-- Not: resources that are opened for their closing alone, annotations without a processor, class paths. -->
               <arg>-Xlint:all,-try,-processing,-path,-options,-classfile</arg>
-              <!-- Of the warnings, those that found something (docs/decisions/0135). -->
-              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:InvalidLink:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ModifiedButNotUsed:ERROR</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -246,6 +240,25 @@
     <profile>
       <id>thorough</id>
       <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
+      <!-- Error Prone takes longer than the compiler itself (docs/decisions/0359). -->
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- Of the warnings, those that found something (docs/decisions/0135). -->
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:InvalidLink:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ModifiedButNotUsed:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>nightly</id>

@@ -183,6 +183,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void the_time_that_is_printed_can_be_asked_about_though_it_is_rounded_up() throws Exception {
         ScenarioEngine engine = breakingAfter(300_700_000L, scenario -> true);
 
@@ -267,6 +268,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void a_run_that_was_interrupted_is_made_again_as_far_as_it_came() throws Exception {
         String file = file("dark", "horizon: 5s\ncompare: { load.kv.keys: [4, 5, 6] }\n");
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();

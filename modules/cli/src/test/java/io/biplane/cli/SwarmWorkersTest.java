@@ -10,6 +10,7 @@ import io.biplane.testkit.Golden;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.BufferedReader;
@@ -146,6 +147,8 @@ class SwarmWorkersTest {
      * worker that does not look for its coordinator anew.
      */
     @Test
+    @Tag("slow")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void processes_are_killed_and_the_files_are_the_same() throws Exception {
         Files.writeString(folder.resolve("small.yaml"), SMALL, StandardCharsets.UTF_8);
         Process first = swarm("127.0.0.1:0");

@@ -3,6 +3,7 @@ package io.biplane.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,13 +120,28 @@ class ArchiveTest {
         return home;
     }
 
+    @Test
+    @Tag("slow")
+    void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
+        assertRunOfTheSourceTree("operations", "drain", "virtualized=true");
+    }
+
+    /** The shortest of the files whose stores are Chronicle Map's. */
+    @Test
+    void when_storesAreMadeOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree()
+            throws Exception {
+        assertRunOfTheSourceTree("faults", "kill-leaseholder", "version=24.1");
+    }
+
     /**
      * Without {@code generated.jar} this fails: Chronicle Map would compile, and finds nobody to do
      * it. The digest is that of the same run from the source tree.
+     *
+     * @param variant one of the file's: the others would show nothing new here
      */
-    @Test
-    void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
-        String expected = "drain.yaml seed 1 variant virtualized=true PASSED digest ";
+    private void assertRunOfTheSourceTree(String kind, String name, String variant)
+            throws Exception {
+        String expected = name + ".yaml seed 1 variant " + variant + " PASSED digest ";
         String digest = Files.readAllLines(
                         Path.of("../report/src/test/resources/delivered/digests.txt"),
                         StandardCharsets.UTF_8)
@@ -141,11 +157,12 @@ class ArchiveTest {
                         ? Map.of()
                         : Map.of("JAVA_HOME", runtimeWithoutCompiler().toString()),
                 "run",
-                archive.root().resolve("scenarios/operations/drain.yaml").toString(),
-                // One of its two variants: the other would show nothing new here.
+                archive.root()
+                        .resolve("scenarios/" + kind + "/" + name + ".yaml")
+                        .toString(),
                 "--set",
-                "clusters.east.virtualized=true");
-        assertThat(run.text()).contains("PASSED  drain  seed=1").contains("trace " + digest);
+                "clusters.east." + variant);
+        assertThat(run.text()).containsPattern("PASSED  .*  seed=1").contains("trace " + digest);
         assertThat(run.code()).isZero();
         assertThat(empty.resolve("store/latest/report.html")).isRegularFile();
     }

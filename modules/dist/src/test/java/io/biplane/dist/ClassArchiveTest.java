@@ -59,6 +59,7 @@ class ClassArchiveTest {
      * the last start would be as slow as the one before.
      */
     @Test
+    @Tag("slow")
     void when_theFolderMoves_then_theArchiveIsMadeAnewAndUsedAgain() throws Exception {
         Unpacked first = Unpacked.into(
                 Files.createDirectory(folder.resolve("unpacked")),

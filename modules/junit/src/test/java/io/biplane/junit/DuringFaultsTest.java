@@ -10,6 +10,8 @@ import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 import java.util.List;
 
@@ -76,6 +78,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void a_node_that_was_stopped_starts_when_that_is_healed(
             Chaos chaos, SimClock clock, Cluster cluster) {
         Fault stopped = chaos.inject("stop: n2");

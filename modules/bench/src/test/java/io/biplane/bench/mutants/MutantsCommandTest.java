@@ -46,6 +46,7 @@ class MutantsCommandTest {
      * unchanged, and money is lost. Without the change the seed holds, or nothing would be found.
      */
     @Test
+    @Tag("slow")
     void a_planted_bug_is_found_and_what_was_known_of_others_stays(@TempDir Path folder)
             throws Exception {
         Files.writeString(

@@ -131,6 +131,7 @@ class BlameTest {
 
     /** A run's folder has the pause as it was drawn; while the file is there, it is drawn anew. */
     @Test
+    @Tag("slow")
     void a_past_run_is_drawn_anew_from_its_file() throws Exception {
         Path file = file();
         Path store = folder.resolve("store");

@@ -68,6 +68,7 @@ class MisleadingAnswersTest {
     }
 
     @Test
+    @Tag("slow")
     void statements_that_make_the_rows_of_a_demand_stay() throws Exception {
         write("a.yaml", ROWS);
         assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();

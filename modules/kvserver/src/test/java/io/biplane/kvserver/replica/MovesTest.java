@@ -28,6 +28,7 @@ import io.biplane.kvserver.store.Store;
 import io.biplane.raft.log.Entry;
 import io.biplane.raft.message.RaftMessage;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -385,6 +386,7 @@ class MovesTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void when_aCommandOfAnOldLeaseArrives_then_onlyThePlantedBugLetsItPass(boolean isHonest) {
         List<String> found = new ArrayList<>();
         for (long seed = 1; seed <= 4; seed++) {

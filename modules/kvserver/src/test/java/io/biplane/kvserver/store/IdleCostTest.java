@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.kvserver.fixture.KvCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class IdleCostTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("slow")
     void when_thereAreFiftyTimesAsManyIdleRanges_then_nothingMoreHappens(int release) {
         long few = idleEvents(5, release);
         long many = idleEvents(250, release);

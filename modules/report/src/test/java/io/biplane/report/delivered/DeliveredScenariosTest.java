@@ -23,9 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,10 +52,11 @@ final class DeliveredScenariosTest {
 
     /**
      * Runs share nothing, so two at a time are as good as one after another. With one seed it is
-     * one all the same: a second would take the compiler's processor, and both would run slow code
-     * for longer.
+     * one until the second process is over: a second would take the compiler's processor, and both
+     * would run slow code for longer.
      */
-    private static final ExecutorService THREADS = Executors.newFixedThreadPool(Math.min(2, SEEDS));
+    private static final ThreadPoolExecutor THREADS = new ThreadPoolExecutor(
+            Math.min(2, SEEDS), 2, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
 
     @TempDir
     private static Path folder;
@@ -80,6 +82,7 @@ final class DeliveredScenariosTest {
             }
         }
         startSecondProcess();
+        second.onExit().thenRun(() -> THREADS.setCorePoolSize(2));
     }
 
     /** A tenth of the files, another one whenever a recorded digest changes. */
