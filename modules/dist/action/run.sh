@@ -24,13 +24,20 @@ store=${RUNNER_TEMP:-$GITHUB_WORKSPACE}/biplane
 mkdir -p "$store"
 rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
 
+[ ! -d "$CORPUS" ] || die "corpus: $CORPUS is a folder; name a file"
+[ "$MODE" != replay ] || [ -n "$CORPUS" ] || die "corpus: there is none, and mode replay runs nothing else"
 known=
 if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
-    cp "$CORPUS" "$store/swarm-corpus.tsv"
-    # A line with draws of other seeds is of a swarm that explores: its seed alone is another run.
-    known=$(awk -F '\t' 'NF > 1 && NF < 4 || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | sort -nu | paste -s -d , -)
-    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 { print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
-        "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm --draws-of", $4 }'
+    # A seed alone on its line is the action's matter: the command wants its build and file too.
+    awk '!/^[0-9]+\r?$/' "$CORPUS" >"$store/swarm-corpus.tsv"
+    # A line with draws of other seeds, or with flags that changed its file: its seed alone is another run.
+    known=$(awk -F '\t' 'NF > 1 && NF < 4 && $2 !~ / / || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | tr -d '\r' | sort -nu | paste -s -d , -)
+    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 || $2 ~ / / { flags = $2; sub(/^[^ ]*/, "", flags)
+        print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
+        "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm" flags (NF > 3 ? " --draws-of " $4 : "") }'
+    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 { print $3 }' | sort -u | while IFS= read -r file; do
+        [ -f "$file" ] || echo "::warning::the corpus has seeds of $file, which is not there; they are run with the other files"
+    done
 fi
 
 floors=--gate
@@ -51,8 +58,9 @@ case $MODE in
         first=$((day * size))
         seeds=$first..$((first + size - 1))
         # The end of the budget is how a night ends, so it has floors and is no gate.
-        count=$(printf '%s\n' "$known" | awk -F , '{ print NF }')
-        floors=--floor=runs=$(((SEEDS_MIN + count) * $#))
+        count=$(printf '%s\n' "$known" | tr , '\n' | awk -v first="$first" -v size="$size" 'NF && ($1 < first || $1 >= first + size)' | wc -l)
+        files=$(printf '%s\n' "$@" | sort -u | wc -l)
+        floors=--floor=runs=$(((SEEDS_MIN + count) * files))
         ;;
     replay)
         # A few seeds have a part of the faults.
@@ -87,6 +95,8 @@ code=$store/code
         --annotate github --color never --out "$store" 2>&1 && echo 0 >"$code" || echo $? >"$code"
 } | tee "$store/log.txt"
 code=$(cat "$code")
+# A Java that cannot start ends with 1 too.
+[ "$code" != 1 ] || [ -f "$store/latest/seeds.tsv" ] || code=70
 
 case $code in
     0) verdict=held ;;

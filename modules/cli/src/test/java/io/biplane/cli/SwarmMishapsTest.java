@@ -174,6 +174,31 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void no_file_makes_up_for_the_runs_of_another() throws IOException {
+        String quick = file("quick.yaml", TINY);
+        String slow = file("slow.yaml", TINY);
+
+        assertThat(told(
+                        slowWith("slow.yaml"),
+                        3,
+                        quick,
+                        slow,
+                        "--seeds=1..2",
+                        "--seed-budget=1s",
+                        "--floor=runs=2"))
+                .contains("runs: 0 of " + slow + " came to a verdict, 1 of each file have to");
+    }
+
+    @Test
+    void a_file_may_be_called_as_the_links_of_the_store() throws IOException {
+        Session session = session(new Session(), seed -> {});
+        assertThat(session.run("run", file("latest.yaml", TINY)))
+                .as(session.err())
+                .isZero();
+        assertThat(folder.resolve("store/latest/junit.xml")).isRegularFile();
+    }
+
+    @Test
     void no_file_makes_up_for_what_another_has_not_tried() throws IOException {
         String good = file("good.yaml", TINY);
         String idle = file("idle.yaml", TINY.replace("at: 300ms", "when: dead(n1)"));
@@ -282,6 +307,22 @@ class SwarmMishapsTest {
 
         assertThat(told(0, file, "--seeds=1..2", "--resume=" + current()))
                 .contains("HELD  2 of 2 runs\n");
+    }
+
+    /** Time passes fast while that file runs, and not at all otherwise. */
+    private Session slowWith(String name) {
+        AtomicLong step = new AtomicLong();
+        AtomicLong now = new AtomicLong();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        return session(new Session().with(() -> now.addAndGet(step.get())), seed -> {})
+                .with((request, observer) -> {
+                    step.set(request.header().file().endsWith(name) ? 2_000_000_000L : 0);
+                    try {
+                        return real.run(request, observer);
+                    } finally {
+                        step.set(0);
+                    }
+                });
     }
 
     /** The budget of its run ends while the first of two variants is judged. */

@@ -25,6 +25,10 @@ class ActionTest {
     private static final String COMMAND = """
             #!/bin/sh
             printf '%s\\n' "$@" >"$ASKED"
+            if [ "$CODE" = 1 ]; then
+                mkdir "$RUNNER_TEMP/biplane/latest"
+                echo 'file seed verdict' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+            fi
             exit "$CODE"
             """;
 
@@ -164,6 +168,50 @@ class ActionTest {
                 .containsSubsequence("--floor=runs=44", "--floor=served=0", "--floor=drained=2");
     }
 
+    @Test
+    void when_linesOfTheCorpusAreOfOtherRuns_then_thatIsSaid() throws Exception {
+        Files.writeString(
+                action.workspace().resolve("seeds.tsv"),
+                "5\n7\tx --set horizon=9s\tscenarios/a.yaml\n8\tx\tgone.yaml\n");
+
+        Action.Ended ended = run(0, "mode", "replay", "corpus", "seeds.tsv");
+
+        assertThat(seeds()).isEqualTo("5,8");
+        assertThat(ended.log())
+                .contains("biplane shrink scenarios/a.yaml --seed 7 --swarm --set horizon=9s")
+                .contains("::warning::the corpus has seeds of gone.yaml");
+        assertThat(action.workspace().resolve("seeds.tsv")).content().hasLineCount(3);
+    }
+
+    /** A floor above what can be run is wrong usage. */
+    @Test
+    void when_aNightHasFilesOrSeedsTwice_then_itsFloorCountsThemOnce() throws Exception {
+        run(0, "mode", "nightly");
+        Files.writeString(action.workspace().resolve("seeds.tsv"), seeds().split("\\.")[0] + "\n");
+
+        run(
+                0,
+                "mode",
+                "nightly",
+                "corpus",
+                "seeds.tsv",
+                "scenarios",
+                "scenarios/a.yaml scenarios/*.yaml");
+
+        boolean isSameDay = seeds().matches("(\\d+),\\1\\..*");
+        assertThat(asked()).contains("--floor=runs=" + (isSameDay ? 40 : 42));
+    }
+
+    @Test
+    void when_javaEndsWithOneAndHasRunNothing_then_theStepFailsWhateverWasAsked() throws Exception {
+        Files.writeString(folder.resolve("command"), "#!/bin/sh\nexit 1\n");
+
+        Action.Ended ended = run(1, "fail-on", "never");
+
+        assertThat(ended.code()).isEqualTo(70);
+        assertThat(ended.outputs()).containsEntry("verdict", "failed");
+    }
+
     /** Rows: what fails the step. Columns: how a swarm ends. */
     @Test
     void when_theCommandHasEnded_then_theStepFailsAsItWasAskedTo() throws Exception {
@@ -191,6 +239,8 @@ class ActionTest {
             {"mode", "weekly", "mode: 'weekly' is not gate, nightly or replay"},
             {"fail-on", "", "fail-on: '' is not inconclusive, broken or never"},
             {"seeds-min", "0", "seeds-min: '0' is not a number from 1 to 9999"},
+            {"mode", "replay", "corpus: there is none, and mode replay runs nothing else"},
+            {"corpus", "scenarios", "corpus: scenarios is a folder; name a file"},
             {"scenarios", " ", "scenarios: there is none"},
             {"scenarios", "nowhere/*.yaml", "scenarios: there is no file nowhere/*.yaml"},
         };

@@ -34,7 +34,9 @@ public record RunFolder(Path root, Path path) {
     public static RunFolder create(Path root, String scenario, String what, Instant now)
             throws IOException {
         String base = TIME.format(now.atOffset(ZoneOffset.UTC)) + "-" + what;
-        Path parent = root.resolve(scenario);
+        // The store's own links have these names.
+        Path parent =
+                root.resolve(scenario.matches("(?i)latest|current") ? scenario + "_" : scenario);
         Files.createDirectories(parent); // what it returns is absolute if it had to be made
         Path path = parent.resolve(base);
         for (int copy = 2; Files.exists(path); copy++) {

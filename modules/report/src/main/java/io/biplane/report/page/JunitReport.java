@@ -63,7 +63,8 @@ public final class JunitReport implements ReportWriter {
         String label = variant.variant().label();
         line(xml, 1);
         xml.writeStartElement("testsuite");
-        xml.writeAttribute("name", label.isEmpty() ? name : name + " [" + label + "]");
+        xml.writeAttribute(
+                "name", Visible.line(label.isEmpty() ? name : name + " [" + label + "]"));
         xml.writeAttribute("tests", String.valueOf(cases.size()));
         xml.writeAttribute("failures", count(cases, Outcome.BROKEN));
         xml.writeAttribute("errors", "0");
@@ -110,7 +111,7 @@ public final class JunitReport implements ReportWriter {
             throws XMLStreamException {
         line(xml, 2);
         xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", suite);
+        xml.writeAttribute("classname", Visible.line(suite));
         xml.writeAttribute("name", Visible.line(one.name()));
         xml.writeAttribute("time", "0");
         if (one.outcome() == Outcome.BROKEN) {
@@ -119,7 +120,7 @@ public final class JunitReport implements ReportWriter {
             // Surefire's reports count a failure without one as a success.
             xml.writeAttribute("type", "biplane.Run");
             xml.writeAttribute("message", Visible.lines(replay + ": " + one.detail()));
-            xml.writeCharacters(one.place() + "\n[[ATTACHMENT|report.html]]");
+            xml.writeCharacters(Visible.line(one.place()) + "\n[[ATTACHMENT|report.html]]");
             xml.writeEndElement();
             line(xml, 2);
         } else if (one.outcome() == Outcome.UNKNOWN) {
@@ -136,7 +137,7 @@ public final class JunitReport implements ReportWriter {
         line(xml, 3);
         xml.writeEmptyElement("property");
         xml.writeAttribute("name", name);
-        xml.writeAttribute("value", value);
+        xml.writeAttribute("value", Visible.line(value));
     }
 
     private static void line(XMLStreamWriter xml, int depth) throws XMLStreamException {

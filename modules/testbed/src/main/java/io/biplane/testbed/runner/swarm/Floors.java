@@ -110,12 +110,22 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         }
     }
 
+    private static int ended(Swarm swarm) {
+        return swarm.runs().size() - swarm.share(SwarmRun.Verdict.RAN_OUT).count();
+    }
+
     /** What the swarm fell short of, in words; empty when of nothing. */
     public List<String> missed(Swarm swarm) {
         List<String> missed = new ArrayList<>();
-        int ended = swarm.runs().size() - swarm.share(SwarmRun.Verdict.RAN_OUT).count();
-        if (ended < runs) {
-            missed.add("runs: " + ended + " came to a verdict, " + runs + " have to");
+        if (ended(swarm) < runs) {
+            missed.add("runs: " + ended(swarm) + " came to a verdict, " + runs + " have to");
+        } else {
+            int ofEach = runs / swarm.files().size();
+            swarm.files().stream()
+                    .filter(file -> ended(swarm.only(file)) < ofEach)
+                    .forEach(file ->
+                            missed.add("runs: " + ended(swarm.only(file)) + " of " + file.path()
+                                    + " came to a verdict, " + ofEach + " of each file have to"));
         }
         missed.addAll(reached.missed(swarm));
         long acknowledged = acknowledged(swarm);
