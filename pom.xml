@@ -243,6 +243,24 @@
       <!-- Error Prone takes longer than the compiler itself (docs/decisions/0359). -->
       <build>
         <plugins>
+          <!-- Other arguments alone make the compiler do nothing again. -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-anew</id><phase>initialize</phase><goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>classes/**</include><include>test-classes/**</include><include>maven-status/**</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>

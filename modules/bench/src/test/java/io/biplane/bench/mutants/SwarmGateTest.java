@@ -37,14 +37,14 @@ class SwarmGateTest {
                         FILES + "dense.yaml",
                         FILES + "mixed.yaml",
                         FILES + "records.yaml",
-                        "--seeds=1..5",
+                        "--seeds=1..7",
                         "--floor=snapshot_sent=1",
                         "--floor=log.cut_early=1",
                         "--floor=journal.snapshot_early=1",
                         "--floor=lease_transferred=1",
                         "--floor=drained=1",
                         "--floor=version_finalized=1"))
-                .contains("HELD  20 of 20 runs");
+                .contains("HELD  28 of 28 runs");
         assertThat(folder.resolve("store/latest/summary.html"))
                 .content()
                 .contains("Outages by phase", "<td>during kill</td>");

@@ -114,6 +114,10 @@ final class DepartureRun implements RunObserver {
                 || atNanos >= watchedNanos && stranded.isEmpty();
     }
 
+    long seed() {
+        return seed;
+    }
+
     /** Ranges whose lease was still with a node that had gone when the run ended. */
     List<RangeId> stranded() {
         return stranded;

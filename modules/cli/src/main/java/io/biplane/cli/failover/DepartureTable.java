@@ -31,9 +31,13 @@ final class DepartureTable {
                 }
             }
         }
-        if (runs.stream().anyMatch(run -> !run.stranded().isEmpty())) {
-            rows.unexplained(cell, "a lease that no other node has taken");
-        }
+        runs.stream()
+                .filter(run -> !run.stranded().isEmpty())
+                .findFirst()
+                .ifPresent(run -> rows.unexplained(
+                        cell,
+                        "with seed " + run.seed() + " the lease of "
+                                + run.stranded().get(0) + ", which no other node has taken,"));
         rows.note(departure.words() + ": " + departure.remark());
         long errors = runs.stream().mapToLong(DepartureRun::errors).sum();
         if (errors > 0) {

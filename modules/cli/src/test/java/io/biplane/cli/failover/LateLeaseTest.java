@@ -49,6 +49,7 @@ class LateLeaseTest {
         table.add(Departure.ZONE_LOSS, true, List.of(run));
 
         assertThat(table.rows().isExplained()).isFalse();
-        assertThat(table.rows().text()).contains("a lease that no other node has taken");
+        assertThat(table.rows().text())
+                .containsPattern("with seed 1 the lease of r\\d+, which no other node has taken");
     }
 }

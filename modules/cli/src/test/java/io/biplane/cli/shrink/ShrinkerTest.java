@@ -214,6 +214,9 @@ class ShrinkerTest {
                   - { after: second, id: third, pause: n3, for: 1s }
                   - { at: 3s, id: early, pause: n3, for: 1s }
                   - { after: early, wait: 10s, id: in-time, pause: n3, for: 1s }
+                  - { every: 2s, between: [22s, 27s], id: flaps, pause: n2, for: 1s }
+                  - { after: flaps, id: last, pause: n3, for: 1s }
+                  - { at: 39s, heal: {} }
                 horizon: 40s
                 """, Overrides.NONE).shortened(1);
 
@@ -228,12 +231,26 @@ class ShrinkerTest {
     }
 
     @Test
+    void a_cut_keeps_a_step_whose_wait_is_ended_before_it() throws Exception {
+        Tree file = ScenarioFile.parse("early.yaml", """
+                scenario: a pause is cut short
+                clusters: { east: { nodes: 3 } }
+                timeline:
+                  - { at: 1s, id: still, pause: n1, for: 30s }
+                  - { at: 3s, id: on, resume: n1 }
+                  - { after: still, id: dies, kill: n2 }
+                """, Overrides.NONE).shortened(1);
+
+        assertThat(Cuts.ids(Cuts.until(file, 10_000_000_000L))).contains("dies");
+    }
+
+    @Test
     void even_latencies_have_no_spread_however_it_was_written() throws Exception {
         Tree file = ScenarioFile.parse("uneven.yaml", """
                 scenario: uneven
                 clusters: { east: { nodes: 3 }, west: { nodes: 3 } }
                 network: { between_clusters: 20ms +- 2ms }
-                disk: { sync: 5ms..20ms }
+                disk: { sync: 5ms  ..  20ms }
                 """, Overrides.NONE).shortened(1);
 
         Tree even = Cuts.withEvenLatencies(file);

@@ -41,7 +41,7 @@ public final class Cuts {
     private static final String AT = StepKeys.AT.name();
     private static final String AFTER = StepKeys.AFTER.name();
     private static final String FOR = StepKeys.FOR.name();
-    private static final String HEAL = VerbKeys.HEAL.word();
+
     private static final SourcePosition NOWHERE = new SourcePosition("shrunk", 1, 1, "");
 
     private Cuts() {}
@@ -117,10 +117,12 @@ public final class Cuts {
 
     /** The file that ends at an instant, with what it has until then. */
     public static Tree until(Tree file, long endNanos) {
+        boolean mayEndEarly = steps(file).stream()
+                .anyMatch(step -> isRemedy(step) && nanos(step, AT).orElse(0) < endNanos);
         List<Tree> steps = new ArrayList<>();
         for (Tree step : steps(file)) {
             OptionalLong at = nanos(step, AT);
-            if (earliest(step, steps(file)) < endNanos) {
+            if (earliest(step, steps(file), mayEndEarly) < endNanos) {
                 boolean isLonger =
                         at.isPresent() && at.getAsLong() + nanos(step, FOR).orElse(0) > endNanos;
                 steps.add(isLonger ? lasting(step, endNanos - at.getAsLong()) : step);
@@ -142,18 +144,28 @@ public final class Cuts {
     }
 
     /** No run has the step fire before this. Steps of a file that was read wait in no circle. */
-    private static long earliest(Tree step, List<Tree> all) {
-        // What is healed may be over at once.
-        boolean mayHeal = all.stream().anyMatch(other -> other.at(HEAL).isPresent());
+    private static long earliest(Tree step, List<Tree> all, boolean mayEndEarly) {
         long awaited = all.stream()
-                .filter(other -> text(step, AFTER).isPresent()
-                        && text(step, AFTER).equals(text(other, StepKeys.ID.name())))
-                .mapToLong(other ->
-                        earliest(other, all) + (mayHeal ? 0 : length(other).orElse(0)))
+                .filter(other -> waitsFor(step, other))
+                .mapToLong(other -> earliest(other, all, mayEndEarly)
+                        + (mayEndEarly ? 0 : length(other).orElse(0)))
                 .max()
                 .orElse(0);
         return nanos(step, AT)
                 .orElse(awaited + nanos(step, StepKeys.WAIT.name()).orElse(0));
+    }
+
+    /** Who waits for a repeated step waits for all its firings. */
+    private static boolean waitsFor(Tree step, Tree other) {
+        String id = text(other, StepKeys.ID.name()).orElse("");
+        return text(step, AFTER)
+                .filter(after -> id.equals(after) || id.startsWith(after + "#"))
+                .isPresent();
+    }
+
+    private static boolean isRemedy(Tree step) {
+        return Stream.of(VerbKeys.HEAL, VerbKeys.RESUME)
+                .anyMatch(verb -> step.at(verb.word()).isPresent());
     }
 
     /** A window that has begun stays whole: a shorter one would demand recovery sooner. */
@@ -387,12 +399,12 @@ public final class Cuts {
                 .filter(Tree.Scalar.class::isInstance)
                 .map(there -> ((Tree.Scalar) there).text())
                 .orElse(key.defaultText().orElse(""));
-        String[] ends = written.split(" ?\\.\\. ?");
+        String[] ends = written.split(" *\\.\\. *");
         String middle = ends.length == 2
                 ? DurationText.print((nanos(scalar(ends[0])).orElseThrow()
                                 + nanos(scalar(ends[1])).orElseThrow())
                         / 2)
-                : written.replaceAll(" ?(±|\\+-).*", "");
+                : written.replaceAll(" *(±|\\+-).*", "");
         return middle.equals(written) ? file : with(file, scalar(middle), section, key.name());
     }
 }
