@@ -111,7 +111,7 @@ final class Prompt implements LiveSession.Listener {
     }
 
     private static boolean needsNoTime(String line) {
-        return line.strip().matches("\\\\time\\s+(resume|pause)");
+        return line.strip().startsWith("\\time");
     }
 
     /** Waits until the user wants to end. */

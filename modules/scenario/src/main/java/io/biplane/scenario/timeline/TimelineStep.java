@@ -59,4 +59,9 @@ public record TimelineStep(
     public boolean isDrawn() {
         return !id.equals(group) || drawsNode();
     }
+
+    /** Whether this is its id, or that of the repeated step of which it is a firing. */
+    public boolean isCalled(String name) {
+        return id.equals(name) || group().equals(name);
+    }
 }

@@ -49,6 +49,36 @@ class SampleScenariosTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timeline: [{ every: 5s, between: [2s, 12s], id: p, pause: n1, for: 1s }]\ncompare: { timeline.p.for: [1s, 2s] }",
+                "clocks: { max_offset: 2s }\ntimings: { range_lease: 10s }"
+            })
+    void when_aFileIsTaken_then_soIsItsCopy(String keys) throws Exception {
+        String text = "scenario: x\nclusters: { e: { nodes: 3, version: \"24.1\" } }\n" + keys;
+        ScenarioFile original = ScenarioFile.parse("x.yaml", text, Overrides.NONE);
+
+        ScenarioFile copy = ScenarioFile.parse("x.yaml", original.expanded(1), Overrides.NONE);
+
+        assertThat(withoutMarks(copy.scenarios(1))).isEqualTo(withoutMarks(original.scenarios(1)));
+    }
+
+    @Test
+    void when_aVerbIsOfOneCluster_then_soIsItsGroup_andFractionsAreDrawn() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("x.yaml", """
+                scenario: x
+                clusters: { e: { nodes: 3 }, w: { nodes: 3 } }
+                timeline:
+                  - { at: 1s, crash_sql_server: { node: all_nodes, virtual_cluster: e.main } }
+                  - { at: 2s, slow_cpu: { node: e.n1, factor: 1.2..1.8 } }
+                """, Overrides.NONE);
+
+        assertThat(file.scenarios(1).get(0).timeline().get(0).verb().sides())
+                .hasToString("[[e.all_nodes]]");
+        assertThat(file.expanded(1)).containsPattern("factor: 1\\.[2-8]");
+    }
+
     /** What is left out of it holds by default, so that nothing is lost. */
     @ParameterizedTest
     @MethodSource("files")

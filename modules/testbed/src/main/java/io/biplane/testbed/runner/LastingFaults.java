@@ -125,7 +125,9 @@ final class LastingFaults {
         String id = firing.step().id();
         lasting.put(id, new Lasting(firing, fault, danger));
         fault.onEnd(() -> ended(id));
-        firing.step().forNanos().ifPresent(nanos -> world.simulation().after(nanos, fault::end));
+        firing.step()
+                .forNanos()
+                .ifPresent(nanos -> disruptions.endAfter(world.simulation(), nanos, fault::end));
     }
 
     /** {@code heal}. */
@@ -146,8 +148,7 @@ final class LastingFaults {
 
     /** Ends what the step of that id left, or all firings of a repeated one. */
     private void endNamed(String idOrGroup, Firing firing) {
-        Predicate<TimelineStep> isMeant =
-                step -> step.id().equals(idOrGroup) || step.group().equals(idOrGroup);
+        Predicate<TimelineStep> isMeant = step -> step.isCalled(idOrGroup);
         List<Lasting> meant = lasting.values().stream()
                 .filter(fault -> isMeant.test(fault.firing().step()))
                 .toList();

@@ -200,10 +200,21 @@ final class NodeVerbs {
     }
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
-        withinBudget(
-                locations(firing),
-                firing,
-                (node, next) -> boot(node, restart.version(), firing, next));
+        Each booting = (node, next) -> boot(node, restart.version(), firing, next);
+        List<Location> down = locations(firing).stream()
+                .filter(node -> isDown(node.machine()))
+                .toList();
+        if (down.size() < 2) {
+            withinBudget(locations(firing), firing, booting);
+            return;
+        }
+        // All at once: one alone may lack its quorum.
+        List<Location> rest =
+                locations(firing).stream().filter(node -> !down.contains(node)).toList();
+        down.stream()
+                .map(Location::machine)
+                .forEach(node -> node.restart(restart.version().orElse(node.binary())));
+        judgeStart(down, firing, () -> withinBudget(rest, firing, booting));
     }
 
     /** One node after the other: in their order, but first those that the cluster can spare. */
@@ -404,7 +415,7 @@ final class NodeVerbs {
             }
         });
         if (forNanos.isPresent()) {
-            world.simulation().after(forNanos.getAsLong(), disruption::end);
+            disruptions.endAfter(world.simulation(), forNanos.getAsLong(), disruption::end);
         } else {
             firing.progress().complete();
         }

@@ -287,8 +287,7 @@ final class TargetResolver {
             case LEASEHOLDER -> running(cluster, cluster.leaseholder(range.id()));
             case LEADER -> running(cluster, cluster.leader(range.id()));
             case FOLLOWER ->
-                range.descriptor().replicas().stream()
-                        .map(ReplicaDescriptor::node)
+                voters(range.descriptor())
                         .filter(node -> cluster.leaseholder(range.id())
                                 .filter(node::equals)
                                 .isEmpty())
@@ -375,14 +374,18 @@ final class TargetResolver {
     /** As few voters as break the quorum of the liveness range, its leaseholder first. */
     private static List<String> livenessQuorum(SimCluster cluster) {
         RangeDescriptor range = cluster.livenessRange();
-        return Stream.concat(
-                        cluster.leaseholder(range.id()).stream(),
-                        range.replicas().stream().map(ReplicaDescriptor::node))
+        return Stream.concat(cluster.leaseholder(range.id()).stream(), voters(range))
                 .distinct()
                 .flatMap(node -> cluster.nodeOf(node).stream())
                 .map(SimNode::name)
-                .limit((range.replicas().size() + 1) / 2)
+                .limit((voters(range).count() + 1) / 2)
                 .toList();
+    }
+
+    private static Stream<NodeId> voters(RangeDescriptor range) {
+        return range.replicas().stream()
+                .filter(replica -> replica.type() != ReplicaDescriptor.Type.LEARNER)
+                .map(ReplicaDescriptor::node);
     }
 
     private static List<String> names(List<SimNode> nodes) {

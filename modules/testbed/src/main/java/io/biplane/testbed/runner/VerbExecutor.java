@@ -39,7 +39,7 @@ final class VerbExecutor {
     private final BudgetGuard guard;
     private final Disruptions disruptions = new Disruptions();
     /** How often everything was healed; what waited for the cluster then does not begin. */
-    private int healCount;
+    private final List<Remedy.Heal> heals = new ArrayList<>();
 
     /** Whether the run is at its end: steps that still wait do not begin. */
     private boolean isOver;
@@ -140,6 +140,7 @@ final class VerbExecutor {
 
     /** Begins a step; what it does goes on in virtual time. */
     void begin(TimelineStep step, Progress progress) {
+        disruptions.endDue(world.simulation().nowNanos());
         long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
@@ -164,7 +165,7 @@ final class VerbExecutor {
                         progress.began(step.verb().name() + " (nobody has the role)", List.of());
                         firing.missed(
                                 StepOutcome.Ending.NOBODY,
-                                "everything was healed before a node had the role it names");
+                                "it was healed before a node had the role it names");
                         progress.complete();
                     } else if (sides.size() < step.verb().sides().size()) {
                         findsNobody(firing);
@@ -215,10 +216,12 @@ final class VerbExecutor {
                 });
     }
 
-    /** Whether everything was healed while a step waited; only a fault is given up for that. */
+    /** Whether a step was healed while it waited; only a fault is given up for that. */
     private BooleanSupplier isHealedFromNow(TimelineStep step) {
-        int healsBefore = healCount;
-        return () -> healCount > healsBefore && step.verb().facts().fault();
+        int healsBefore = heals.size();
+        return () -> step.verb().facts().fault()
+                && heals.subList(healsBefore, heals.size()).stream()
+                        .anyMatch(heal -> heal.stepId().map(step::isCalled).orElse(true));
     }
 
     private Optional<String> objection(Firing firing) {
@@ -318,7 +321,9 @@ final class VerbExecutor {
                 .forEach(other -> firing.missed(
                         StepOutcome.Ending.OVERLAPPED,
                         "it began while step " + other + " was in force there"));
-        healCount += verb instanceof Remedy.Heal heal && heal.stepId().isEmpty() ? 1 : 0;
+        if (verb instanceof Remedy.Heal heal) {
+            heals.add(heal);
+        }
         if (verb.facts().fault()) {
             world.simulation().calm(false);
         }

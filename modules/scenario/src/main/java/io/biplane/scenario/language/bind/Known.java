@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
@@ -155,6 +156,17 @@ record Known(
     void checkStep(String name, SourcePosition position) {
         if (!stepNames.contains(name)) {
             missing(position, "step or verb in the timeline called", name, stepNames);
+        }
+    }
+
+    /** The same for a key that takes no verb. */
+    void checkId(String id, String key, SourcePosition position) {
+        checkStep(id, position);
+        if (VerbKeys.words().contains(id)) {
+            context.report(
+                    position,
+                    Problem.Kind.MEANING,
+                    "'" + key + "' takes the id of a step, and '" + id + "' is a verb");
         }
     }
 
@@ -329,25 +341,33 @@ record Known(
     }
 
     /**
-     * Reports nodes that are not of the cluster that a verb is about.
+     * Nodes for a verb that is about one cluster: a group is that cluster's, and nodes of another
+     * are reported.
      *
      * @param inCluster full name of something in that cluster
      */
-    void checkOfCluster(List<Target> nodes, String inCluster) {
+    List<Target> ofCluster(List<Target> nodes, String inCluster) {
         String cluster = prefix(inCluster);
+        if (!clusters.areSeveral() || cluster.isEmpty()) {
+            return nodes;
+        }
         for (Target target : nodes) {
-            if (clusters.areSeveral()
-                    && target instanceof Target.Named named
-                    && !cluster.isEmpty()
-                    && !prefix(named.node()).isEmpty()
-                    && !prefix(named.node()).equals(cluster)) {
+            String own = prefix(
+                    target instanceof Target.OfRange role
+                            ? role.range().toString()
+                            : target.toString());
+            if (!own.isEmpty() && !own.equals(cluster)) {
                 report(
                         target.position(),
-                        "node '" + named.node() + "' is of another cluster than '" + inCluster
-                                + "'",
+                        "node '" + target + "' is of another cluster than '" + inCluster + "'",
                         "name a node of '" + cluster + "'");
             }
         }
+        return nodes.stream()
+                .map(target -> target instanceof Target.Group group
+                        ? new Target.Group(cluster, group.kind(), group.position())
+                        : target)
+                .toList();
     }
 
     private static String prefix(String fullName) {

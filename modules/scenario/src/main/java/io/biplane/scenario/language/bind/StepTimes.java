@@ -84,16 +84,12 @@ final class StepTimes {
     /** As {@link io.biplane.scenario.model.Scenario#steps} has it. */
     private List<TimelineStep> meant(String reference) {
         List<TimelineStep> named =
-                steps.stream().filter(step -> isCalled(step, reference)).toList();
+                steps.stream().filter(step -> step.isCalled(reference)).toList();
         return named.isEmpty()
                 ? steps.stream()
                         .filter(step -> step.verb().name().equals(reference))
                         .toList()
                 : named;
-    }
-
-    private static boolean isCalled(TimelineStep step, String name) {
-        return step.id().equals(name) || step.group().equals(name);
     }
 
     private static boolean isOverAtOnce(TimelineStep step) {
@@ -122,7 +118,7 @@ final class StepTimes {
             at = when.delayNanos();
         } else if (step.trigger() instanceof StepTrigger.After after) {
             List<TimelineStep> awaited = steps.stream()
-                    .filter(other -> isCalled(other, after.stepId()))
+                    .filter(other -> other.isCalled(after.stepId()))
                     .toList();
             awaited.forEach(this::time);
             at = after.delayNanos()

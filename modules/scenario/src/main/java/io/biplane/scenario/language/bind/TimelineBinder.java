@@ -45,7 +45,8 @@ final class TimelineBinder {
                 .filter(verb -> step.has(VerbKeys.key(verb)) && step.isSure(VerbKeys.key(verb)))
                 .forEach(verb -> verbs.bind(verb.word(), step.value(VerbKeys.key(verb))));
         step.optional(StepKeys.WHEN).ifPresent(this::condition);
-        step.optional(StepKeys.AFTER).ifPresent(after -> checkAfter(step, after));
+        step.optional(StepKeys.AFTER)
+                .ifPresent(after -> known.checkId(after, "after", step.position(StepKeys.AFTER)));
     }
 
     private TimelineStep bindStep(Fields step) {
@@ -76,16 +77,8 @@ final class TimelineBinder {
             return new StepTrigger.When(condition(when.get()), wait);
         }
         String after = step.value(StepKeys.AFTER);
-        checkAfter(step, after);
+        known.checkId(after, "after", step.position(StepKeys.AFTER));
         return new StepTrigger.After(after, wait);
-    }
-
-    private void checkAfter(Fields step, String after) {
-        SourcePosition position = step.position(StepKeys.AFTER);
-        known.checkStep(after, position);
-        if (VerbKeys.words().contains(after)) {
-            report(position, "'after' takes the id of a step, and '" + after + "' is a verb");
-        }
     }
 
     /** A condition whose names lead somewhere. */

@@ -116,9 +116,7 @@ final class TimelineCheck {
     }
 
     private Optional<TimelineStep> byId(String id) {
-        return steps.stream()
-                .filter(step -> step.id().equals(id) || step.group().equals(id))
-                .findFirst();
+        return steps.stream().filter(step -> step.isCalled(id)).findFirst();
     }
 
     private void checkSides(TimelineStep step) {
@@ -161,7 +159,7 @@ final class TimelineCheck {
         }
         String name = heal.stepId().get();
         for (TimelineStep healed : steps) {
-            if (!healed.id().equals(name) && !healed.group().equals(name)) {
+            if (!healed.isCalled(name)) {
                 continue;
             }
             if (!healed.verb().facts().takesFor()) {

@@ -57,7 +57,7 @@ final class TimingBinder {
     private boolean isSupported(long maxOffsetNanos) {
         long heartbeatNanos = fields.value(TimingKeys.STORE_LIVENESS_HEARTBEAT);
         long supportNanos = fields.value(TimingKeys.STORE_LIVENESS_SUPPORT);
-        return fields.has(TimingKeys.STORE_LIVENESS_SUPPORT)
+        return fields.isChanged(TimingKeys.STORE_LIVENESS_SUPPORT)
                 || !fields.isChanged(TimingKeys.STORE_LIVENESS_HEARTBEAT)
                 || heartbeatNanos + maxOffsetNanos < supportNanos
                 || refuse(
@@ -146,7 +146,7 @@ final class TimingBinder {
 
     /** Whether it is renewed before it ends by any clock; without the key, max_offset is wrong. */
     private boolean isRenewed(SchemaKey<Long> key, long renewalNanos, long maxOffsetNanos) {
-        return !fields.has(key)
+        return !fields.isChanged(key)
                 || renewalNanos + maxOffsetNanos < fields.value(key)
                 || refuse(
                         key,

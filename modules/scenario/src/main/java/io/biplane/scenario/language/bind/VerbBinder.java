@@ -76,8 +76,8 @@ final class VerbBinder {
         add(VerbKeys.MOVE_NODE, fields -> {
             Target node = known.target(fields.value(VerbKeys.MOVED));
             Target spare = known.spare(fields.value(VerbKeys.SPARE));
-            known.checkOfCluster(List.of(node), spare.toString());
-            return new ProcessVerb.MoveNode(node, spare);
+            return new ProcessVerb.MoveNode(
+                    known.ofCluster(List.of(node), spare.toString()).get(0), spare);
         });
         add(VerbKeys.MARK, fields -> new MarkVerb(fields.value(VerbKeys.MARK_NAME)));
         add(VerbKeys.DECOMMISSION, fields -> new AdminVerb.Decommission(nodes(fields)));
@@ -144,15 +144,16 @@ final class VerbBinder {
         add(VerbKeys.CRASH_SQL_SERVER, fields -> {
             List<Target> nodes = nodes(fields);
             String virtualCluster = virtualCluster(fields, VerbKeys.VIRTUAL_CLUSTER);
-            known.checkOfCluster(nodes, virtualCluster);
-            return new ProcessVerb.CrashSqlServer(nodes, virtualCluster);
+            return new ProcessVerb.CrashSqlServer(
+                    known.ofCluster(nodes, virtualCluster), virtualCluster);
         });
         add(VerbKeys.ABANDON_TRANSACTION, fields -> {
             List<Target> nodes = nodes(fields);
             String virtualCluster = virtualCluster(fields, VerbKeys.VIRTUAL_CLUSTER);
-            known.checkOfCluster(nodes, virtualCluster);
             return new ProcessVerb.AbandonTransaction(
-                    nodes, virtualCluster, fields.value(VerbKeys.STATEMENT));
+                    known.ofCluster(nodes, virtualCluster),
+                    virtualCluster,
+                    fields.value(VerbKeys.STATEMENT));
         });
     }
 
@@ -186,7 +187,7 @@ final class VerbBinder {
         add(VerbKeys.HEAL, fields -> {
             Optional<String> step =
                     fields.optional(VerbKeys.STEP).filter(name -> !name.equals("all"));
-            step.ifPresent(name -> known.checkStep(name, fields.position(VerbKeys.STEP)));
+            step.ifPresent(name -> known.checkId(name, "heal", fields.position(VerbKeys.STEP)));
             return new Remedy.Heal(step);
         });
     }
@@ -238,9 +239,15 @@ final class VerbBinder {
     }
 
     private void addMachineFaults() {
-        add(
-                VerbKeys.STALL_ACTOR,
-                fields -> new MachineFault.StallActor(nodes(fields), actor(fields)));
+        add(VerbKeys.STALL_ACTOR, fields -> {
+            List<Target> nodes = nodes(fields);
+            ActorName actor = actor(fields);
+            return new MachineFault.StallActor(
+                    actor instanceof ActorName.Replica replica
+                            ? known.ofCluster(nodes, replica.range().toString())
+                            : nodes,
+                    actor);
+        });
         add(
                 MachineFaultKeys.SLOW_DISK,
                 fields -> new MachineFault.SlowDisk(
@@ -291,8 +298,8 @@ final class VerbBinder {
                     virtualCluster,
                     fields.value(VerbKeys.AGAINST),
                     fields.position(VerbKeys.AGAINST));
-            known.checkOfCluster(nodes, virtualCluster);
-            return new ProcessVerb.HostileClient(nodes, virtualCluster, against);
+            return new ProcessVerb.HostileClient(
+                    known.ofCluster(nodes, virtualCluster), virtualCluster, against);
         });
     }
 
@@ -328,8 +335,7 @@ final class VerbBinder {
 
     private Target node(Fields fields, RangeRef range) {
         Target target = known.target(fields.value(VerbKeys.TO_NODE));
-        known.checkOfCluster(List.of(target), range.toString());
-        return target;
+        return known.ofCluster(List.of(target), range.toString()).get(0);
     }
 
     private String virtualCluster(Fields fields, SchemaKey<String> key) {

@@ -70,13 +70,14 @@ public final class Overlay {
                     : Optional.empty();
         }
 
+        /** The id of a repeated step names its firings where they are written out. */
         private Optional<Tree> inItems(Tree.Sequence sequence, String id, int depth) {
             List<Tree> items = new ArrayList<>();
             boolean found = false;
             for (Tree item : sequence.items()) {
                 boolean isMeant = item.at("id")
-                        .filter(own ->
-                                own instanceof Tree.Scalar text && text.text().equals(id))
+                        .filter(own -> own instanceof Tree.Scalar text
+                                && (text.text().equals(id) || text.text().startsWith(id + "#")))
                         .isPresent();
                 Optional<Tree> changed = isMeant ? in(item, depth + 1) : Optional.of(item);
                 if (changed.isEmpty()) {

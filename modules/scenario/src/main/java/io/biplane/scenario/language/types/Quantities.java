@@ -34,6 +34,9 @@ public final class Quantities {
                     (text, position) -> signedDuration(text))
             .drawnBy(Quantities::drawDuration);
 
+    /** The kernel's limit of factors and drifts. */
+    private static final int MILLION = 1_000_000;
+
     private static final String LATENCY_PATTERN =
             DurationText.PATTERN + "( ?(±|\\+-|\\.\\.) ?" + DurationText.PATTERN + ")?";
 
@@ -52,7 +55,7 @@ public final class Quantities {
                     "500/s",
                     "[0-9]+(\\.[0-9]+)?/s",
                     (text, position) -> suffixed(text, "/s", "a rate", "500/s"))
-            .drawnBy((from, to, random) -> drawWhole(from, to, random) + "/s");
+            .drawnBy((from, to, random) -> drawNumber(from, to, random) + "/s");
 
     /** A share, as a fraction of 1. */
     public static final ScalarType<Double> SHARE = ScalarType.text(
@@ -69,8 +72,8 @@ public final class Quantities {
                     "parts in a million, such as 200ppm or -50ppm",
                     "200ppm",
                     "[+-]?[0-9]+(\\.[0-9]+)?ppm",
-                    (text, position) -> suffixed(text, "ppm", "a drift", "200ppm"))
-            .drawnBy((from, to, random) -> drawWhole(from, to, random) + "ppm");
+                    (text, position) -> drift(text))
+            .drawnBy((from, to, random) -> drawNumber(from, to, random) + "ppm");
 
     /** How long a fault makes something take: a latency, or another distribution than the even. */
     public static final ScalarType<Latency> DELAY = ScalarType.text(
@@ -194,6 +197,15 @@ public final class Quantities {
                 Optional.empty());
     }
 
+    private static double drift(String text) throws BadValue {
+        double ppm = suffixed(text, "ppm", "a drift", "200ppm");
+        if (Math.round(Math.abs(ppm)) >= MILLION) {
+            throw BadValue.meaning(
+                    "a drift is less than a million ppm either way; with -999999ppm a clock all but stands");
+        }
+        return ppm;
+    }
+
     private static ScalarType<Double> factor() {
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("type", "number");
@@ -211,9 +223,12 @@ public final class Quantities {
                                 "'" + text + "' is no factor of at least 1",
                                 "write 10 for ten times");
                     }
+                    if (Double.parseDouble(text) > MILLION) {
+                        throw BadValue.meaning("a factor is a million at most");
+                    }
                     return Double.parseDouble(text);
                 },
-                Optional.of(Quantities::drawWhole));
+                Optional.of(Quantities::drawNumber));
     }
 
     private static long signedDuration(String text) throws BadValue {
@@ -329,9 +344,18 @@ public final class Quantities {
                 + "%";
     }
 
-    private static String drawWhole(Double from, Double to, SimRandom random) throws BadValue {
+    /** A whole one between whole ends; otherwise in hundredths, or as fine as an end is written. */
+    private static String drawNumber(Double from, Double to, SimRandom random) throws BadValue {
         checkOrder(from, to);
-        return String.valueOf(random.between((long) from.doubleValue(), (long) to.doubleValue()));
+        int written = Math.max(decimals(from), decimals(to));
+        int digits = written <= 0 ? 0 : Math.min(Math.max(written, 2), 6);
+        double steps = StrictMath.pow(10, digits);
+        long drawn = random.between(Math.round(from * steps), Math.round(to * steps));
+        return BigDecimal.valueOf(drawn, digits).stripTrailingZeros().toPlainString();
+    }
+
+    private static int decimals(double number) {
+        return BigDecimal.valueOf(number).stripTrailingZeros().scale();
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.biplane.testbed.runner.step;
 
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -15,6 +19,21 @@ public final class Disruptions {
 
     /** In the order they began. */
     private final List<Disruption> open = new ArrayList<>();
+
+    /** How faults with a {@code for} end, those of machines and links too, by their instants. */
+    private final Map<Long, List<Runnable>> ends = new TreeMap<>();
+
+    /** Ends a fault after its {@code for}; {@code end} does no harm when it has ended before. */
+    public void endAfter(Simulation simulation, long nanos, Runnable end) {
+        long atNanos = simulation.nowNanos() + nanos;
+        ends.computeIfAbsent(atNanos, at -> new ArrayList<>()).add(end);
+        simulation.after(nanos, end);
+    }
+
+    /** What ends at the instant at which a step begins ends first, as {@code lint} takes it. */
+    public void endDue(long nowNanos) {
+        Optional.ofNullable(ends.remove(nowNanos)).ifPresent(due -> due.forEach(Runnable::run));
+    }
 
     /** What one step has done to processes. */
     public final class Disruption {
