@@ -59,7 +59,7 @@ case $MODE in
         seeds=$first..$((first + size - 1))
         # The end of the budget is how a night ends, so it has floors and is no gate.
         count=$(printf '%s\n' "$known" | tr , '\n' | awk -v first="$first" -v size="$size" 'NF && ($1 < first || $1 >= first + size)' | wc -l)
-        files=$(printf '%s\n' "$@" | sort -u | wc -l)
+        files=$(printf '%s\n' "$@" | sed 's|^\./||' | sort -u | wc -l)
         floors=--floor=runs=$(((SEEDS_MIN + count) * files))
         ;;
     replay)
@@ -120,7 +120,7 @@ output replay "$replay"
 
 # A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
-    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '!seen[$1 FS $3 FS $4]++' >"$store/all.tsv"
+    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
     mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi

@@ -196,7 +196,7 @@ class ActionTest {
                 "corpus",
                 "seeds.tsv",
                 "scenarios",
-                "scenarios/a.yaml scenarios/*.yaml");
+                "./scenarios/a.yaml scenarios/*.yaml");
 
         boolean isSameDay = seeds().matches("(\\d+),\\1\\..*");
         assertThat(asked()).contains("--floor=runs=" + (isSameDay ? 40 : 42));

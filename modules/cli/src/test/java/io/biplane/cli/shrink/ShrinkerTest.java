@@ -239,9 +239,13 @@ class ShrinkerTest {
                   - { at: 1s, id: still, pause: n1, for: 30s }
                   - { at: 3s, id: on, resume: n1 }
                   - { after: still, id: dies, kill: n2 }
+                  - { at: 1s, id: long, kill: n3, for: 30s }
+                  - { after: long, id: late, pause: n1, for: 1s }
                 """, Overrides.NONE).shortened(1);
 
-        assertThat(Cuts.ids(Cuts.until(file, 10_000_000_000L))).contains("dies");
+        assertThat(Cuts.ids(Cuts.until(file, 10_000_000_000L)))
+                .contains("dies")
+                .doesNotContain("late");
     }
 
     @Test

@@ -170,7 +170,8 @@ final class RunChaos implements Chaos {
                             node -> names.contains(node.name()) && !node.isRunning())
                     .map(SimNode::name)
                     .toList();
-            // Each by a step of its own: one step starts its nodes in turn, as each is ready, and
+            // Each by a step of its own: one step starts nodes that have ended themselves in turn,
+            // as each is ready, and
             // without a quorum none ever is.
             down.forEach(node -> end("restart: " + node));
         }

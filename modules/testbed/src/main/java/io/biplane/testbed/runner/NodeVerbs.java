@@ -204,11 +204,11 @@ final class NodeVerbs {
         List<Location> down = locations(firing).stream()
                 .filter(node -> isDown(node.machine()))
                 .toList();
-        if (down.size() < 2) {
+        if (down.isEmpty() || firing.nodes().size() == 1) {
             withinBudget(locations(firing), firing, booting);
             return;
         }
-        // All at once: one alone may lack its quorum.
+        // These first and all at once: any other, or one of them alone, may lack its quorum.
         List<Location> rest =
                 locations(firing).stream().filter(node -> !down.contains(node)).toList();
         down.stream()

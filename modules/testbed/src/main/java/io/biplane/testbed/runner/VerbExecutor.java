@@ -38,7 +38,7 @@ final class VerbExecutor {
     private final VerbTable table;
     private final BudgetGuard guard;
     private final Disruptions disruptions = new Disruptions();
-    /** How often everything was healed; what waited for the cluster then does not begin. */
+    /** All so far; a fault that waited when one meant it does not begin. */
     private final List<Remedy.Heal> heals = new ArrayList<>();
 
     /** Whether the run is at its end: steps that still wait do not begin. */
@@ -140,7 +140,7 @@ final class VerbExecutor {
 
     /** Begins a step; what it does goes on in virtual time. */
     void begin(TimelineStep step, Progress progress) {
-        disruptions.endDue(world.simulation().nowNanos());
+        List<SimNode> justStarted = endWhatIsDue(step);
         long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
@@ -148,7 +148,7 @@ final class VerbExecutor {
         waiting.until(
                 () -> {
                     if (!isOver) {
-                        resolve(step, progress).ifPresent(sides::addAll);
+                        resolve(step, progress, justStarted).ifPresent(sides::addAll);
                     }
                     return isOver
                             || isHealed.getAsBoolean()
@@ -175,14 +175,30 @@ final class VerbExecutor {
                 });
     }
 
+    /** Gives the nodes that this starts. A remedy finds in force what it is there to end. */
+    private List<SimNode> endWhatIsDue(TimelineStep next) {
+        List<SimNode> down = world.clusters().nodes().stream()
+                .filter(node -> !node.isRunning())
+                .toList();
+        if (!(next.verb() instanceof Remedy)) {
+            disruptions.endDue(world.simulation().nowNanos());
+        }
+        return down.stream().filter(SimNode::isRunning).toList();
+    }
+
     /**
      * The nodes of each side; drawn ones are among those that the verb does something to, and that
      * the cluster can spare if there are any.
+     *
+     * @param justStarted are not drawn: a budget has nothing against them, so kills back to back
+     *     would all hit one node
      */
-    private Optional<List<List<String>>> resolve(TimelineStep step, Progress progress) {
+    private Optional<List<List<String>>> resolve(
+            TimelineStep step, Progress progress, List<SimNode> justStarted) {
         Verb verb = step.verb();
-        Predicate<SimNode> isTouched =
-                node -> effects.idle(verb, node).isEmpty() && !lasting.isUnder(verb, node.name());
+        Predicate<SimNode> isTouched = node -> !justStarted.contains(node)
+                && effects.idle(verb, node).isEmpty()
+                && !lasting.isUnder(verb, node.name());
         Predicate<SimNode> isSpared = node -> verb.sides().size() == 1
                 && guard.objection(step, List.of(List.of(node.name())), progress.atNanos())
                         .isPresent();
@@ -198,6 +214,7 @@ final class VerbExecutor {
             return;
         }
         firing.progress().heldBack(objection.get());
+        int healsBefore = heals.size();
         BooleanSupplier isHealed = isHealedFromNow(firing.step());
         Firing[] latest = {firing};
         waiting.until(
@@ -212,6 +229,10 @@ final class VerbExecutor {
                     if (!isOver && !isHealed.getAsBoolean()) {
                         firing.progress().heldBack("");
                         act(latest[0]);
+                    } else if (!isOver
+                            && healsSince(healsBefore)
+                                    .noneMatch(heal -> heal.stepId().isEmpty())) {
+                        giveUp(firing);
                     }
                 });
     }
@@ -220,8 +241,21 @@ final class VerbExecutor {
     private BooleanSupplier isHealedFromNow(TimelineStep step) {
         int healsBefore = heals.size();
         return () -> step.verb().facts().fault()
-                && heals.subList(healsBefore, heals.size()).stream()
+                && healsSince(healsBefore)
                         .anyMatch(heal -> heal.stepId().map(step::isCalled).orElse(true));
+    }
+
+    private Stream<Remedy.Heal> healsSince(int count) {
+        return heals.subList(count, heals.size()).stream();
+    }
+
+    /** A step that was healed by its name is over, so that what waits for it goes on. */
+    private static void giveUp(Firing firing) {
+        Progress progress = firing.progress();
+        progress.heldBack("");
+        progress.began(firing.step().verb().name() + " (given up)", List.of());
+        firing.missed(StepOutcome.Ending.NO_EFFECT, "it was healed while it waited");
+        progress.complete();
     }
 
     private Optional<String> objection(Firing firing) {
@@ -239,7 +273,7 @@ final class VerbExecutor {
                                 .allMatch(name -> world.clusters().node(name).isRunning()));
         return isKept || firing.sides().isEmpty()
                 ? Optional.of(firing)
-                : resolve(firing.step(), firing.progress())
+                : resolve(firing.step(), firing.progress(), List.of())
                         .map(sides -> new Firing(firing.step(), sides, firing.progress()));
     }
 

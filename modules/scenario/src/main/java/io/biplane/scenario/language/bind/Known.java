@@ -1,6 +1,5 @@
 package io.biplane.scenario.language.bind;
 
-import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What names can refer to, and the checks that they do. What is given back names things as all of
@@ -25,13 +25,15 @@ import java.util.regex.Pattern;
  * @param clusters the file's
  * @param loadNames as written, also of loads with problems
  * @param loads those without problems
- * @param stepNames ids, ids of groups, and verbs of all steps
+ * @param stepIds of all steps, and of their groups
+ * @param verbs of all steps
  */
 record Known(
         Clusters clusters,
         List<String> loadNames,
         List<LoadSpec> loads,
-        List<String> stepNames,
+        List<String> stepIds,
+        List<String> verbs,
         ReadContext context) {
     static final String SYSTEM = "system";
 
@@ -39,7 +41,7 @@ record Known(
     private static final Pattern RANGE_NUMBER = Pattern.compile("r([1-9][0-9]*)");
 
     Known withLoads(List<LoadSpec> bound) {
-        return new Known(clusters, loadNames, bound, stepNames, context);
+        return new Known(clusters, loadNames, bound, stepIds, verbs, context);
     }
 
     /** Reports a name that refers to nothing. */
@@ -154,6 +156,8 @@ record Known(
     }
 
     void checkStep(String name, SourcePosition position) {
+        List<String> stepNames =
+                Stream.concat(stepIds.stream(), verbs.stream()).distinct().toList();
         if (!stepNames.contains(name)) {
             missing(position, "step or verb in the timeline called", name, stepNames);
         }
@@ -162,7 +166,7 @@ record Known(
     /** The same for a key that takes no verb. */
     void checkId(String id, String key, SourcePosition position) {
         checkStep(id, position);
-        if (VerbKeys.words().contains(id)) {
+        if (verbs.contains(id) && !stepIds.contains(id)) {
             context.report(
                     position,
                     Problem.Kind.MEANING,
@@ -356,7 +360,9 @@ record Known(
                     target instanceof Target.OfRange role
                             ? role.range().toString()
                             : target.toString());
-            if (!own.isEmpty() && !own.equals(cluster)) {
+            boolean isOfAnother = !own.equals(cluster)
+                    && clusters.bound().stream().anyMatch(spec -> spec.name().equals(own));
+            if (isOfAnother) {
                 report(
                         target.position(),
                         "node '" + target + "' is of another cluster than '" + inCluster + "'",

@@ -92,7 +92,10 @@ public final class ScenarioBinder {
                 new Clusters(names(clusterFields, tree), clusters, context),
                 tree.at(ScenarioKeys.LOAD.name()).map(Tree::keys).orElse(List.of()),
                 List.of(),
-                stepNames(tree),
+                stepIds(tree),
+                steps(tree).stream()
+                        .flatMap(step -> StepIds.verb(step).stream())
+                        .toList(),
                 context);
         LoadBinder loadBinder = new LoadBinder(known, horizonNanos);
         List<LoadSpec> loads = fields.optional(ScenarioKeys.LOAD).orElse(List.of()).stream()
@@ -256,23 +259,20 @@ public final class ScenarioBinder {
                 + step.optional(StepKeys.FOR).orElse(0L);
     }
 
-    /** Ids, groups and verbs of all steps that have them, bound or not. */
-    private List<String> stepNames(Tree tree) {
-        List<Tree> steps = tree.at(ScenarioKeys.TIMELINE.name())
+    private static List<Tree> steps(Tree tree) {
+        return tree.at(ScenarioKeys.TIMELINE.name())
                 .filter(Tree.Sequence.class::isInstance)
                 .map(sequence -> ((Tree.Sequence) sequence).items())
                 .orElse(List.of());
+    }
+
+    /** Ids and groups of all steps that have them, bound or not. */
+    private List<String> stepIds(Tree tree) {
         List<String> ids = new ArrayList<>();
-        for (Tree step : steps) {
+        for (Tree step : steps(tree)) {
             StepIds.written(step).ifPresent(id -> addId(id, step, ids));
         }
-        return Stream.of(
-                        ids.stream(),
-                        ids.stream().map(StepIds::group),
-                        steps.stream().flatMap(step -> StepIds.verb(step).stream()))
-                .flatMap(names -> names)
-                .distinct()
-                .toList();
+        return Stream.concat(ids.stream(), ids.stream().map(StepIds::group)).toList();
     }
 
     private void addId(String id, Tree step, List<String> ids) {

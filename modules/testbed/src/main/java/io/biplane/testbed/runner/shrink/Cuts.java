@@ -13,6 +13,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
@@ -148,7 +149,9 @@ public final class Cuts {
         long awaited = all.stream()
                 .filter(other -> waitsFor(step, other))
                 .mapToLong(other -> earliest(other, all, mayEndEarly)
-                        + (mayEndEarly ? 0 : length(other).orElse(0)))
+                        + (mayEndEarly && !endsProcess(other)
+                                ? 0
+                                : length(other).orElse(0)))
                 .max()
                 .orElse(0);
         return nanos(step, AT)
@@ -161,6 +164,13 @@ public final class Cuts {
         return text(step, AFTER)
                 .filter(after -> id.equals(after) || id.startsWith(after + "#"))
                 .isPresent();
+    }
+
+    /** Of such a step the binder takes it that its {@code for} passes. */
+    private static boolean endsProcess(Tree step) {
+        return VerbKeys.VERBS.stream()
+                .anyMatch(verb -> verb.facts().effect() == VerbFacts.Effect.ENDS
+                        && step.at(verb.word()).isPresent());
     }
 
     private static boolean isRemedy(Tree step) {

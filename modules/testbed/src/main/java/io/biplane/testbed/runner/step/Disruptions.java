@@ -30,7 +30,7 @@ public final class Disruptions {
         simulation.after(nanos, end);
     }
 
-    /** What ends at the instant at which a step begins ends first, as {@code lint} takes it. */
+    /** What ends at the instant at which a step begins ends first. */
     public void endDue(long nowNanos) {
         Optional.ofNullable(ends.remove(nowNanos)).ifPresent(due -> due.forEach(Runnable::run));
     }
