@@ -162,7 +162,7 @@ class ArchiveTest {
                         .toString(),
                 "--set",
                 "clusters.east." + variant);
-        assertThat(run.text()).containsPattern("PASSED  .*  seed=1").contains("trace " + digest);
+        assertThat(run.text()).contains("PASSED  " + name + "  seed=1").contains("trace " + digest);
         assertThat(run.code()).isZero();
         assertThat(empty.resolve("store/latest/report.html")).isRegularFile();
     }

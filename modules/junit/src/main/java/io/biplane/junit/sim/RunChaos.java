@@ -171,8 +171,7 @@ final class RunChaos implements Chaos {
                     .map(SimNode::name)
                     .toList();
             // Each by a step of its own: one step starts nodes that have ended themselves in turn,
-            // as each is ready, and
-            // without a quorum none ever is.
+            // as each is ready, and without a quorum none ever is.
             down.forEach(node -> end("restart: " + node));
         }
     }

@@ -37,10 +37,7 @@ public record RangeDescriptor(
 
     /** Whether one replica alone votes: it has nobody to give lease or leadership to. */
     public boolean hasOneVoter() {
-        return replicas.stream()
-                        .filter(replica -> replica.type() != ReplicaDescriptor.Type.LEARNER)
-                        .count()
-                == 1;
+        return replicas.stream().filter(ReplicaDescriptor::isVoter).count() == 1;
     }
 
     /**

@@ -18,6 +18,11 @@ public record ReplicaDescriptor(NodeId node, long replicaId, Type type) {
         VOTER_OUTGOING
     }
 
+    /** Whether it votes, in either half of a joint configuration. */
+    public boolean isVoter() {
+        return type != Type.LEARNER;
+    }
+
     // Written out: a record's own goes through method handles, slow in short runs.
     @Override
     public boolean equals(Object other) {

@@ -74,9 +74,8 @@ public record Scenario(
      * All steps a reference of an expectation means: those with that id, else those with that verb.
      */
     public List<TimelineStep> steps(String idOrVerb) {
-        List<TimelineStep> byId = timeline.stream()
-                .filter(step -> step.id().equals(idOrVerb) || step.group().equals(idOrVerb))
-                .toList();
+        List<TimelineStep> byId =
+                timeline.stream().filter(step -> step.isCalled(idOrVerb)).toList();
         return byId.isEmpty()
                 ? timeline.stream()
                         .filter(step -> step.verb().name().equals(idOrVerb))

@@ -384,7 +384,7 @@ final class TargetResolver {
 
     private static Stream<NodeId> voters(RangeDescriptor range) {
         return range.replicas().stream()
-                .filter(replica -> replica.type() != ReplicaDescriptor.Type.LEARNER)
+                .filter(ReplicaDescriptor::isVoter)
                 .map(ReplicaDescriptor::node);
     }
 

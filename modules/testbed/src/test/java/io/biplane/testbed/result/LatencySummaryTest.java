@@ -14,7 +14,7 @@ class LatencySummaryTest {
     @Test
     void few_values_have_the_summary_of_their_histogram() {
         SimRandom random = new SimRandom(1, "few");
-        for (int run = 0; run < 300; run++) {
+        for (int run = 0; run < 2_000; run++) {
             long[] nanos = new long[1 + random.nextInt(run % 7 == 0 ? 1_200 : 12)];
             Histogram histogram = LatencySummary.newHistogram();
             for (int i = 0; i < nanos.length; i++) {

@@ -90,9 +90,7 @@ final class Omission {
     }
 
     private static boolean isMeant(TimelineStep step, String reference) {
-        return step.id().equals(reference)
-                || step.group().equals(reference)
-                || step.verb().name().equals(reference);
+        return step.isCalled(reference) || step.verb().name().equals(reference);
     }
 
     /** How much of the file is no part of the run. */

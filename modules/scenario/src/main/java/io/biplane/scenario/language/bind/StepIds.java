@@ -59,7 +59,7 @@ public final class StepIds {
     }
 
     /** Id of all firings of one written step: the part before {@code #}. */
-    static String group(String id) {
+    public static String group(String id) {
         return id.indexOf('#') < 0 ? id : id.substring(0, id.indexOf('#'));
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.shrink;
 
+import io.biplane.scenario.language.bind.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
@@ -144,26 +145,26 @@ public final class Cuts {
         return cut;
     }
 
-    /** No run has the step fire before this. Steps of a file that was read wait in no circle. */
+    /**
+     * When the binder has the step fire at the earliest. Steps of a file that was read wait in no
+     * circle.
+     */
     private static long earliest(Tree step, List<Tree> all, boolean mayEndEarly) {
-        long awaited = all.stream()
-                .filter(other -> waitsFor(step, other))
-                .mapToLong(other -> earliest(other, all, mayEndEarly)
-                        + (mayEndEarly && !endsProcess(other)
-                                ? 0
-                                : length(other).orElse(0)))
-                .max()
-                .orElse(0);
-        return nanos(step, AT)
-                .orElse(awaited + nanos(step, StepKeys.WAIT.name()).orElse(0));
-    }
-
-    /** Who waits for a repeated step waits for all its firings. */
-    private static boolean waitsFor(Tree step, Tree other) {
-        String id = text(other, StepKeys.ID.name()).orElse("");
-        return text(step, AFTER)
-                .filter(after -> id.equals(after) || id.startsWith(after + "#"))
-                .isPresent();
+        long waitNanos = nanos(step, StepKeys.WAIT.name()).orElse(0);
+        Optional<String> after = text(step, AFTER);
+        if (after.isEmpty()) {
+            return nanos(step, AT).orElse(waitNanos);
+        }
+        long overNanos = 0;
+        for (Tree other : all) {
+            Optional<String> id = StepIds.written(other);
+            if (id.equals(after) || id.map(StepIds::group).equals(after)) {
+                long forNanos =
+                        mayEndEarly && !endsProcess(other) ? 0 : length(other).orElse(0);
+                overNanos = Math.max(overNanos, earliest(other, all, mayEndEarly) + forNanos);
+            }
+        }
+        return overNanos + waitNanos;
     }
 
     /** Of such a step the binder takes it that its {@code for} passes. */
