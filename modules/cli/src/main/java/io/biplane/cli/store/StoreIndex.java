@@ -27,15 +27,15 @@ final class StoreIndex {
     private static final List<List<String>> KINDS = List.of(
             List.of("results.json", "report.html"), List.of("summary.json", "summary.html"));
 
-    /**
-     * The last verdict of a file. Keys are sorted, so a run's is the file's last; of many seeds the
-     * last is the worst one's.
-     */
-    private static final Pattern VERDICT =
+    /** The verdict of the whole, and not of a variant or seed, which is indented further. */
+    private static final Pattern VERDICT = Pattern.compile("\n  \"verdict\" : \"([a-z]+)\"");
+
+    /** Stands for it in summaries of earlier builds: the last of the file, the worst seed's. */
+    private static final Pattern LAST_VERDICT =
             Pattern.compile(".*\"verdict\" : \"([a-z]+)\"", Pattern.DOTALL);
 
-    /** Enough for what stands behind the last verdict. */
-    private static final int TAIL_BYTES = 400;
+    /** Enough for what stands behind the verdict; keys are sorted. */
+    private static final int TAIL_BYTES = 8_192;
 
     private StoreIndex() {}
 
@@ -118,8 +118,11 @@ final class StoreIndex {
             byte[] tail = new byte[length];
             bytes.seek(bytes.length() - length);
             bytes.readFully(tail);
-            Matcher verdict = VERDICT.matcher(new String(tail, StandardCharsets.UTF_8));
-            return verdict.lookingAt() ? verdict.group(1).toUpperCase(Locale.ROOT) : "";
+            String text = new String(tail, StandardCharsets.UTF_8);
+            Matcher whole = VERDICT.matcher(text);
+            Matcher last = LAST_VERDICT.matcher(text);
+            return (whole.find() ? whole.group(1) : last.lookingAt() ? last.group(1) : "")
+                    .toUpperCase(Locale.ROOT);
         }
     }
 }

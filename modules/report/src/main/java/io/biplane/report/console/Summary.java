@@ -242,7 +242,10 @@ public final class Summary {
                         ", first at %.3fs", Rows.seconds(check.atNanos().getAsLong())));
             }
             check.pointer().ifPresent(pointer -> text.append("  ").append(pointer));
-            marked(check.outcome(), text.toString(), check.position().toString());
+            marked(
+                    check.outcome(),
+                    style.plain(text.toString()),
+                    check.position().toString());
         }
     }
 
@@ -264,11 +267,10 @@ public final class Summary {
                 text.append(
                         Rows.format(" at %.1fs", Rows.seconds(result.atNanos().getAsLong())));
             }
-            text.append(
-                    style.dim("   (" + Rows.window(result.fromNanos(), result.untilNanos()) + ")"));
+            String window = "   (" + Rows.window(result.fromNanos(), result.untilNanos()) + ")";
             marked(
                     result.outcome(),
-                    text.toString(),
+                    style.plain(text.toString()) + style.dim(window),
                     result.threshold().position().toString());
         }
     }
@@ -283,8 +285,8 @@ public final class Summary {
         return named ? text : text + " (" + result.step() + ")";
     }
 
-    private void marked(Outcome outcome, String text, String position) {
-        line("    " + style.sign(outcome) + " " + style.plain(text)
+    private void marked(Outcome outcome, String styled, String position) {
+        line("    " + style.sign(outcome) + " " + styled
                 + (outcome == Outcome.HELD ? "" : "  " + style.dim(position)));
     }
 

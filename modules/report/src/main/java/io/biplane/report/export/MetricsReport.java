@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * {@code metrics.om}: what happened second by second, as OpenMetrics text, which {@code promtool
@@ -106,10 +107,11 @@ public final class MetricsReport implements ReportWriter {
                     .add(labelled, Exported.seconds(nanos), at);
         }
 
-        /** Buckets are finer than a second. */
+        /** Buckets are finer than a second. The last value, at the run's end, is the total. */
         private void causes(Series series) {
             Map<String, String> of =
                     series.cluster().isEmpty() ? labels : with("cluster", series.cluster());
+            MetricFamily counter = counter("biplane_" + series.name(), series.explanation());
             long total = 0;
             int next = 0;
             for (long at : seconds()) {
@@ -117,9 +119,10 @@ public final class MetricsReport implements ReportWriter {
                         && series.points().get(next).atNanos() <= at) {
                     total += series.points().get(next++).count();
                 }
-                counter("biplane_" + series.name(), series.explanation())
-                        .add(of, String.valueOf(total), timestamp(at));
+                counter.add(of, String.valueOf(total), timestamp(at));
             }
+            counter.add(
+                    of, String.valueOf(series.total()), timestamp(result.trace().endedAtNanos()));
         }
 
         /** Who has how many ranges, and how many nobody has. */
@@ -180,11 +183,11 @@ public final class MetricsReport implements ReportWriter {
                     .orElse("");
         }
 
-        /** Every whole second of the run. */
+        /** Every whole second before the millisecond in which the run ends. */
         private List<Long> seconds() {
-            return java.util.stream.LongStream.range(
-                            0, result.trace().endedAtNanos() / SECOND_NANOS)
-                    .mapToObj(second -> second * SECOND_NANOS)
+            long last = result.trace().endedAtNanos() - 1_000_000;
+            return LongStream.iterate(0, at -> at <= last, at -> at + SECOND_NANOS)
+                    .boxed()
                     .toList();
         }
 

@@ -76,10 +76,12 @@ public final class HdrFiles implements ReportWriter {
         int[] next = new int[samples.size()];
         for (long from = 0; from < variant.trace().endedAtNanos(); from += INTERVAL_NANOS) {
             long until = from + INTERVAL_NANOS;
+            // The last one has what was due within the run and answered behind it.
+            long doneBefore = until < variant.trace().endedAtNanos() ? until : Long.MAX_VALUE;
             for (int i = 0; i < next.length; i++) {
                 Histogram histogram = new Histogram(DIGITS);
                 while (next[i] < samples.get(i).size()
-                        && samples.get(i).get(next[i]).doneAtNanos() < until) {
+                        && samples.get(i).get(next[i]).doneAtNanos() < doneBefore) {
                     histogram.recordValue(samples.get(i).get(next[i]++).responseNanos());
                 }
                 histogram.setTag(tag(variant.traffic().operations().get(i)));

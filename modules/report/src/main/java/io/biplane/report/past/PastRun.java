@@ -146,7 +146,9 @@ public record PastRun(
                     measure.number("value")));
         }
         for (JsonTree series : json.objects("series")) {
-            entries.add(value(Topic.CAUSES, series.text("name"), "count", series.number("total")));
+            String cluster = series.text("cluster");
+            String name = (cluster.isEmpty() ? "" : cluster + ": ") + series.text("name");
+            entries.add(value(Topic.CAUSES, name, "count", series.number("total")));
         }
         return new Variant(
                 json.text("variant"),
@@ -163,7 +165,9 @@ public record PastRun(
                 json.text("seeds"),
                 json.text("build"),
                 json.object("worst").text("replay"),
-                json.object("worst").text("verdict").toUpperCase(Locale.ROOT),
+                (json.text("verdict").isEmpty() ? json.object("worst") : json)
+                        .text("verdict")
+                        .toUpperCase(Locale.ROOT),
                 List.of(),
                 json.objects("variants").stream().map(PastRun::statistics).toList());
     }

@@ -64,7 +64,8 @@ public final class StorePage {
 
     /** Verdicts as the reports colour them. */
     private static final String STYLE =
-            "td.passed{background:var(--good);color:var(--good-ink);font-weight:bold}"
-                    + "td.failed,td.crashed{background:var(--bad);color:var(--bad-ink);font-weight:bold}"
+            "td.passed,td.held{background:var(--good);color:var(--good-ink);font-weight:bold}"
+                    + "td.failed,td.crashed,td.broken,td.diverged"
+                    + "{background:var(--bad);color:var(--bad-ink);font-weight:bold}"
                     + "td.inconclusive,td.interrupted{background:var(--doubt);color:var(--doubt-ink)}";
 }

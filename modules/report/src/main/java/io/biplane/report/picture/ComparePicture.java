@@ -4,7 +4,9 @@ import io.biplane.report.svg.Lettering;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The variants of a run in one picture: what the slowest of a hundred operations took, one line a
@@ -47,6 +49,16 @@ public final class ComparePicture extends OperationPanels {
     static String line(int number) {
         int style = number % COLOURS.size();
         return "stroke=\"" + COLOURS.get(style) + "\" " + DASHES.get(style);
+    }
+
+    /** Those of any variant. */
+    @Override
+    List<OperationTotal> operations() {
+        Map<List<String>, OperationTotal> all = new LinkedHashMap<>();
+        compared.stream()
+                .flatMap(one -> one.traffic().operations().stream())
+                .forEach(total -> all.putIfAbsent(List.of(total.load(), total.operation()), total));
+        return List.copyOf(all.values());
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import java.util.List;
+
 /**
  * Panels one below the other, one for each virtual cluster, load and operation, over one axis of
  * time.
@@ -33,6 +35,11 @@ abstract class OperationPanels {
     /** Draws signs and their words, from the left. */
     abstract void legend(double x, double y);
 
+    /** What gets a panel. */
+    List<OperationTotal> operations() {
+        return variant.traffic().operations();
+    }
+
     /** Whether panels have a strip below their scale. */
     boolean hasStrip() {
         return false;
@@ -47,11 +54,11 @@ abstract class OperationPanels {
     final String drawPanels(String title) {
         legend(TimeAxis.LEFT, 15);
         double top = LEGEND + axis.bandLabels(svg, variant.course().faults(), LEGEND);
-        if (variant.traffic().operations().isEmpty()) {
+        if (operations().isEmpty()) {
             svg.label(TimeAxis.LEFT, top + 20, "no operation ended", Lettering.PALE);
             top += PANEL / 2;
         }
-        for (OperationTotal operation : variant.traffic().operations()) {
+        for (OperationTotal operation : operations()) {
             double bottom = top + PANEL + (hasStrip() ? STRIP : 0);
             axis.grid(svg, top, bottom);
             axis.bands(svg, variant.course().faults(), top, bottom);

@@ -106,14 +106,13 @@ public final class OutagePicture {
     private void bar(List<SeedRun> seeds, String label, double x, double width, double top) {
         SeedRun worst = seeds.get(0);
         for (SeedRun run : seeds) {
-            boolean worse = run.ending().compareTo(worst.ending()) > 0
-                    || run.ending() == worst.ending()
-                            && seconds(run, label) > seconds(worst, label);
+            int order = ending(run, label).compareTo(ending(worst, label));
+            boolean worse = order > 0 || order == 0 && seconds(run, label) > seconds(worst, label);
             worst = worse ? run : worst;
         }
         Optional<SeedRun.Variant> variant = variant(worst, label);
         // A run the simulator did not finish has no outage; it takes the whole height.
-        SeedRun.Ending ending = variant.map(SeedRun.Variant::ending).orElse(worst.ending());
+        SeedRun.Ending ending = ending(worst, label);
         double seconds = variant.isPresent() ? seconds(worst, label) : highestSeconds;
         double y = y(seconds, top);
         double gap = width > 4 ? 1 : 0;
@@ -126,6 +125,10 @@ public final class OutagePicture {
                 "seed " + worst.seed() + ": " + word(ending)
                         + variant.map(some -> ", " + TimeAxis.seconds((long) some.outageNanos()))
                                 .orElse(""));
+    }
+
+    private static SeedRun.Ending ending(SeedRun run, String label) {
+        return variant(run, label).map(SeedRun.Variant::ending).orElse(run.ending());
     }
 
     private static double seconds(SeedRun run, String label) {

@@ -77,7 +77,7 @@ final class SwarmJson {
             json.writeEndObject();
         }
         json.writeEndArray();
-        // The store's list reads the last verdict of the file.
+        // The store's list looks for it at the end of the file.
         json.writeStringField("verdict", verdict.toLowerCase(Locale.ROOT));
         json.writeEndObject();
     }

@@ -56,6 +56,7 @@ final class SummaryJson {
             variant(variant);
         }
         json.writeEndArray();
+        json.writeStringField("verdict", sweep.verdict().toLowerCase(Locale.ROOT));
         json.writeObjectFieldStart("verdicts");
         for (SeedRun.Ending ending : SeedRun.Ending.values()) {
             json.writeFieldName(word(ending));

@@ -51,7 +51,7 @@ final class SummaryPage {
     }
 
     private void head() {
-        String ending = sweep.worst().map(run -> run.ending().name()).orElse("NOTHING RAN");
+        String ending = sweep.verdict();
         boolean bad = ending.equals(SeedRun.Ending.CRASHED.name());
         html.append("<p class=\"verdict ").append(bad ? "failed" : ending.toLowerCase(Locale.ROOT));
         html.append("\"><b>").append(ending).append("</b> ");

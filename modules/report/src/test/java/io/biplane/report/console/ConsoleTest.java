@@ -305,7 +305,7 @@ class ConsoleTest {
     @Test
     void when_coloursAreOff_then_noEscapeCodeIsPrinted_and_whenOn_then_redMarksWhatBroke() {
         assertThat(print(new Style(false, true))).doesNotContain("\u001b");
-        assertThat(print(new Style(true, true))).contains("\u001b[31m✗");
+        assertThat(print(new Style(true, true))).contains("\u001b[31m✗").doesNotContain("\\u001b");
     }
 
     /** Variants that run together share the line; many are told in a word each. */

@@ -218,8 +218,7 @@ final class RunFolderTest {
     void the_histogram_log_holds_every_operation_that_ended_ok() throws Exception {
         VariantResult variant = sequential.variants().get(0);
         long ok = variant.details().operations().stream()
-                .filter(sample -> sample.ending() == RawSample.Ending.OK
-                        && sample.doneAtNanos() < variant.trace().endedAtNanos())
+                .filter(sample -> sample.ending() == RawSample.Ending.OK)
                 .count();
         Map<String, Long> counts = new TreeMap<>();
         long slowest = 0;

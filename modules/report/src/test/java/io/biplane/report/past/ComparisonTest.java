@@ -91,4 +91,16 @@ class ComparisonTest {
                 .extracting(line -> (line.isFirst() ? "-" : "+") + line.text())
                 .containsExactly("-a", "-c", "+x", "+e");
     }
+
+    @Test
+    void eachClusterHasCausesOfItsOwn() throws IOException {
+        Files.writeString(folder.resolve("results.json"), """
+                { "variants": [ { "series": [ { "cluster": "east", "name": "reconnects", "total": 2 },
+                                              { "cluster": "west", "name": "reconnects", "total": 5 } ] } ] }
+                """);
+
+        assertThat(PastRun.read(folder).variants().get(0).entries().values())
+                .extracting(entry -> entry.name() + " " + entry.text())
+                .containsExactly("east: reconnects 2", "west: reconnects 5");
+    }
 }

@@ -61,6 +61,17 @@ public record Sweep(
         return runs.size() < seedCount;
     }
 
+    /**
+     * How it ended, in capitals: as its worst run, or {@code INTERRUPTED} if seeds are missing and
+     * none of the others has failed.
+     */
+    public String verdict() {
+        return worst().map(SeedRun::ending)
+                .filter(ending -> !isPartial() || ending.compareTo(SeedRun.Ending.FAILED) >= 0)
+                .map(SeedRun.Ending::name)
+                .orElse("INTERRUPTED");
+    }
+
     /** How many runs ended so. */
     public Share share(SeedRun.Ending ending) {
         int count = (int) runs.stream().filter(run -> run.ending() == ending).count();

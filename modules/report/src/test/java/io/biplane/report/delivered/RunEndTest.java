@@ -1,0 +1,77 @@
+package io.biplane.report.delivered;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.report.export.OpenMetricsReader;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.result.Series;
+import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.fingerprint.WholeRun;
+
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogReader;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Files have what happens in a run's last second and behind it, and what one variant alone has. */
+final class RunEndTest {
+    private static final String TEXT = """
+            scenario: trouble at the end
+            horizon: 3s
+            clusters: { e: { nodes: 3, storage: heap } }
+            load: { kv: { workload: kv, clients: 3, rate: 60/s, keys: 20 } }
+            timeline:
+              - { at: 2200ms, connection_storm: kv }
+              - { at: 2500ms, slow_cpu: { node: all_nodes, factor: 200 } }
+            compare: { load.kv.read_percent: [100, 50] }
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private static VariantResult reads;
+
+    @BeforeAll
+    static void run() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("end.yaml", TEXT, Overrides.NONE);
+        reads = WholeRun.of(file, 1, folder, RunObserver.NONE).variants().get(0);
+    }
+
+    @Test
+    void counters_of_causes_end_with_their_totals() throws Exception {
+        var metrics = OpenMetricsReader.read(Files.readString(folder.resolve("metrics.om")));
+
+        assertThat(reads.course().series()).isNotEmpty();
+        for (Series series : reads.course().series()) {
+            List<OpenMetricsReader.Point> points = metrics.get("biplane_" + series.name()
+                    + "_total{scenario=\"end\",seed=\"1\",variant=\"read_percent=100\"}");
+            assertThat(points.get(points.size() - 1).value().longValueExact())
+                    .isEqualTo(series.total());
+        }
+    }
+
+    @Test
+    void the_histogram_log_has_what_was_answered_behind_the_horizon() throws Exception {
+        long logged = 0;
+        try (HistogramLogReader reader = new HistogramLogReader(
+                folder.resolve("latency-read_percent=100.hlog").toFile())) {
+            while (reader.nextIntervalHistogram() instanceof Histogram next) {
+                logged += next.getTotalCount();
+            }
+        }
+
+        assertThat(logged).isEqualTo(reads.traffic().operations().get(0).ok());
+    }
+
+    @Test
+    void the_comparison_has_a_panel_for_what_the_first_variant_lacks() {
+        assertThat(folder.resolve("latency-compare.svg")).content().contains("kv read", "kv write");
+    }
+}
