@@ -32,16 +32,44 @@ final class PlanSource {
      * @param sql what the plan is kept under
      * @param declared types of its first placeholders
      * @param settings by which constants are read
+     * @param described the columns that its client was told of when it was prepared; else none
      */
     record Request(
             Statement.Plannable statement,
             String sql,
             int placeholderCount,
             List<SqlType> declared,
-            TextSettings settings) {
+            TextSettings settings,
+            List<ResultColumn> described) {
         Request {
             // Constants of other sessions may mean something else.
             sql = settings.equals(TextSettings.DEFAULT) ? sql : settings + " " + sql;
+        }
+
+        /**
+         * Its table may have been made anew since it was prepared, and the client reads rows by
+         * what it was told then. Source: PostgreSQL 15, {@code RevalidateCachedQuery}.
+         */
+        void checkColumns(List<ResultColumn> planned) {
+            if (described.isEmpty() || described == planned) {
+                return;
+            }
+            boolean isSame = described.size() == planned.size();
+            for (int i = 0; isSame && i < planned.size(); i++) {
+                isSame = described.get(i).name().equals(planned.get(i).name())
+                        && described
+                                .get(i)
+                                .type()
+                                .kind()
+                                .equals(planned.get(i).type().kind());
+            }
+            if (!isSame) {
+                throw SqlError.of(
+                                SqlState.FEATURE_NOT_SUPPORTED,
+                                "cached plan must not change result type")
+                        .hint("Prepare the statement again.")
+                        .toException();
+            }
         }
     }
 
@@ -152,7 +180,8 @@ final class PlanSource {
                     request.sql(),
                     statement.types().size(),
                     statement.types(),
-                    request.settings());
+                    request.settings(),
+                    List.of());
             CompiledPlan plan = make(open, catalog, new WorkCounters());
             if (GenericPlan.isForAll(plan.plan(), made.plan(), statement.values(request.sql()))) {
                 return new PlanCache.Generic(

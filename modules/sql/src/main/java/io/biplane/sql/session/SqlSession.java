@@ -30,6 +30,10 @@ import java.util.function.Supplier;
  * goes wrong in a statement is in {@link StatementResult#error()}.
  */
 public final class SqlSession {
+    /** What ends a statement that its client has canceled. */
+    public static final SqlError CANCELED =
+            SqlError.of(SqlState.QUERY_CANCELED, "query execution canceled");
+
     private final TenantSql server;
     private final SessionVariables variables;
     private final SettingStatements settings;
@@ -259,9 +263,9 @@ public final class SqlSession {
         return type.kind().format(value, view.style());
     }
 
-    /** Sets a variable as SET does, for start-up options; fails with 42704, 22023, 55P02. */
+    /** Sets a start-up option, to which RESET goes back; fails with 42704, 22023, 55P02. */
     public void setVariable(String name, String value) {
-        variables.set(new Name(name, 0), value);
+        variables.setDefault(new Name(name, 0), value);
     }
 
     /**
@@ -269,7 +273,7 @@ public final class SqlSession {
      * Nothing happens if none runs.
      */
     public void cancel() {
-        bounds.cancel(SqlError.of(SqlState.QUERY_CANCELED, "query execution canceled"));
+        bounds.cancel(CANCELED);
     }
 
     /** As {@link #cancel}, because {@link #statementTimeoutMillis} have passed. */

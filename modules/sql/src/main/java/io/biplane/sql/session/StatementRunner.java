@@ -95,7 +95,10 @@ final class StatementRunner {
                 prepared.sql(),
                 prepared.parsed().placeholderCount(),
                 prepared.declared(),
-                variables.textSettings());
+                variables.textSettings(),
+                prepared.parsed().statement() instanceof Statement.Explain
+                        ? List.of()
+                        : prepared.description().columns());
     }
 
     private Promise<StatementResult> explain(

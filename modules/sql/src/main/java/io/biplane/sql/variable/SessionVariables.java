@@ -50,6 +50,9 @@ public final class SessionVariables {
     private static final List<String> TEXT =
             List.of("bytea_output", "datestyle", "extra_float_digits", "intervalstyle", "timezone");
 
+    /** What the cluster's settings and the client have said when the session began. */
+    private final TreeMap<String, String> defaults = new TreeMap<>();
+
     private TreeMap<String, String> values = new TreeMap<>();
     private Used used;
     /** Present in a transaction that has set something. */
@@ -209,7 +212,7 @@ public final class SessionVariables {
             all.add(new SessionFacts.Variable(
                     name,
                     value(name),
-                    isReadOnly ? value(name) : variable.initialValue(),
+                    isReadOnly ? value(name) : defaults.getOrDefault(name, variable.initialValue()),
                     isReadOnly,
                     variable.type().typeName()));
         });
@@ -223,8 +226,14 @@ public final class SessionVariables {
         TRANSACTION
     }
 
+    /** Sets what the session begins with, and what a reset goes back to. */
+    public void setDefault(Name name, String value) {
+        set(name, value);
+        defaults.put(key(name), value(name));
+    }
+
     public void reset(Name name, Scope scope) {
-        set(name, variable(name).initialValue(), scope);
+        set(name, defaults.getOrDefault(key(name), variable(name).initialValue()), scope);
     }
 
     /** Everything that can be set is as it was in the beginning. */

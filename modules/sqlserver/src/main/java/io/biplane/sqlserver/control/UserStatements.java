@@ -112,7 +112,8 @@ final class UserStatements {
                     "role name \"" + name.text() + "\" is reserved or invalid",
                     name.position());
         }
-        put(context, rows, name.text(), credential(context, create.options(), ""));
+        UserRecord plain = new UserRecord(name.text(), UserRecord.NO_PASSWORD, List.of());
+        put(context, rows, name.text(), credential(context, create.options(), plain));
     }
 
     private static void alter(
@@ -130,7 +131,7 @@ final class UserStatements {
                     "cannot edit admin role",
                     alter.name().position());
         }
-        String credential = credential(context, alter.options(), user.get().credential());
+        String credential = credential(context, alter.options(), user.get());
         put(context, rows, user.get().name(), credential);
     }
 
@@ -151,21 +152,15 @@ final class UserStatements {
         rows.put(SystemTables.user(context.server().tenant(), name), RowCodec.encode(credential));
     }
 
-    /** @param before empty for a new user */
+    /** What the options do not speak of stays as it was. */
     private static String credential(
-            ControlContext context, UserStatement.Options options, String before) {
-        if (options.canLogin().filter(can -> !can).isPresent()) {
-            return UserRecord.NO_LOGIN;
-        }
-        if (options.password().isPresent()) {
-            return options.password()
-                    .get()
-                    .text()
-                    .map(password -> verifier(context, password))
-                    .orElse(UserRecord.NO_PASSWORD);
-        }
-        boolean isKept = !before.isEmpty() && !before.equals(UserRecord.NO_LOGIN);
-        return isKept ? before : UserRecord.NO_PASSWORD;
+            ControlContext context, UserStatement.Options options, UserRecord before) {
+        String proof = options.password()
+                .map(password -> password.text()
+                        .map(text -> verifier(context, text))
+                        .orElse(UserRecord.NO_PASSWORD))
+                .orElse(before.proof());
+        return UserRecord.credential(options.canLogin().orElse(before.canLogin()), proof);
     }
 
     /**

@@ -33,6 +33,9 @@ public final class Conversation {
          * phase after it. What fails here, by exception or promise, ends the conversation.
          */
         Optional<Promise<Phase>> next();
+
+        /** The client wants no more of it. The session knows only of one statement at a time. */
+        default void cancel() {}
     }
 
     /** The last phase. */
@@ -99,6 +102,13 @@ public final class Conversation {
         } else {
             end(((Promise.Failure<Phase>) outcome).error());
         }
+    }
+
+    /**
+     * The client has asked to cancel: a COPY, or a query of several statements, goes no further.
+     */
+    public void cancel() {
+        phase.cancel();
     }
 
     /** The server ends it and says why. */

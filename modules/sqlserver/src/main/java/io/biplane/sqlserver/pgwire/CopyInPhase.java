@@ -5,6 +5,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.SessionCall;
+import io.biplane.sql.session.SqlSession;
 import io.biplane.sqlserver.pgwire.message.ClientStream;
 import io.biplane.sqlserver.pgwire.message.FrontendDecoder;
 import io.biplane.sqlserver.pgwire.message.FrontendMessage;
@@ -21,6 +22,8 @@ final class CopyInPhase implements Conversation.Phase {
     private final CopyTransfer.Owner owner;
     private final List<List<Object>> waiting = new ArrayList<>();
 
+    private boolean isCanceled;
+
     CopyInPhase(ClientSession session, CopyRows rows, CopyReader reader, CopyTransfer.Owner owner) {
         this.session = session;
         this.rows = rows;
@@ -29,15 +32,26 @@ final class CopyInPhase implements Conversation.Phase {
     }
 
     @Override
+    public void cancel() {
+        isCanceled = true;
+    }
+
+    @Override
     public Optional<Promise<Conversation.Phase>> next() {
+        if (isCanceled) {
+            return Optional.of(refuse(SqlSession.CANCELED));
+        }
         return session.input().next().map(frame -> {
             try {
                 return take(frame);
             } catch (SqlException failure) {
-                return session.call(new SessionCall.Fail(failure.error()))
-                        .flatMap(reply -> fail(failure.error()));
+                return refuse(failure.error());
             }
         });
+    }
+
+    private Promise<Conversation.Phase> refuse(SqlError error) {
+        return session.call(new SessionCall.Fail(error)).flatMap(reply -> fail(error));
     }
 
     private Promise<Conversation.Phase> take(ClientStream.Frame frame) {

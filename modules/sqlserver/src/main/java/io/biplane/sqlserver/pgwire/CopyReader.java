@@ -7,10 +7,13 @@ import io.biplane.sql.parse.CopyFormat;
 import io.biplane.sql.types.style.Utf8;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Rows of a COPY from the client, whose bytes may come cut anywhere. Bytes are gathered to lines,
@@ -20,12 +23,26 @@ final class CopyReader {
     /** Ends the data in the middle of it, as files of old do. */
     private static final String END = "\\.";
 
+    /** Source: PostgreSQL 15 manual, COPY, "Text Format". */
+    private static final Pattern ESCAPE = Pattern.compile(
+            "\\\\(?:(?<octal>[0-7]{1,3})|x(?<hex>\\p{XDigit}{1,2})|(?<other>.))", Pattern.DOTALL);
+
     private final CopyFormat format;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     /** Lines begun so far. */
     private long lineNumber = 1;
 
     private boolean isOver;
+    private Place place = Place.PLAIN;
+
+    /** Where the line so far ends. */
+    private enum Place {
+        PLAIN,
+        /** Within a value in quotes. */
+        QUOTED,
+        /** There, and behind an escape character that is not the quote. */
+        ESCAPED
+    }
 
     CopyReader(CopyFormat format) {
         this.format = format;
@@ -34,17 +51,18 @@ final class CopyReader {
     /** Hands on the rows that are whole with these bytes; an absent value is NULL. */
     void read(byte[] bytes, Consumer<List<Optional<String>>> rows) {
         for (byte next : bytes) {
-            if (next == '\n' && !isInQuotes()) {
+            if (next == '\n' && place == Place.PLAIN) {
                 endLine(rows);
             } else {
                 line.write(next);
+                place = format.isCsv() ? behind(next) : place;
             }
         }
     }
 
     /** Hands on what stands behind the last line's end. */
     void end(Consumer<List<Optional<String>>> rows) {
-        if (isInQuotes()) {
+        if (place != Place.PLAIN) {
             throw wrong("unterminated CSV quoted field");
         }
         if (line.size() > 0) {
@@ -52,21 +70,14 @@ final class CopyReader {
         }
     }
 
-    /** Whether the line so far ends within a value in quotes. */
-    private boolean isInQuotes() {
-        boolean isWithin = false;
-        if (format.isCsv()) {
-            boolean hasOwnEscape = format.escape() != format.quote();
-            byte[] bytes = line.toByteArray();
-            for (int i = 0; i < bytes.length; i++) {
-                if (isWithin && hasOwnEscape && bytes[i] == format.escape()) {
-                    i++;
-                } else if (bytes[i] == format.quote()) {
-                    isWithin = !isWithin;
-                }
-            }
+    private Place behind(byte next) {
+        if (place == Place.ESCAPED) {
+            return Place.QUOTED;
         }
-        return isWithin;
+        if (next == format.quote()) {
+            return place == Place.PLAIN ? Place.QUOTED : Place.PLAIN;
+        }
+        return place == Place.QUOTED && next == format.escape() ? Place.ESCAPED : place;
     }
 
     private void endLine(Consumer<List<Optional<String>>> rows) {
@@ -142,24 +153,34 @@ final class CopyReader {
         if (written.indexOf('\\') < 0) {
             return written;
         }
-        StringBuilder value = new StringBuilder();
-        for (int i = 0; i < written.length(); i++) {
-            char next = written.charAt(i);
-            boolean isEscape = next == '\\' && i + 1 < written.length();
-            i += isEscape ? 1 : 0;
-            value.append(isEscape ? escape(written.charAt(i)) : next);
+        // Numbers stand for bytes, of which several may be one character.
+        ByteArrayOutputStream value = new ByteArrayOutputStream();
+        Matcher escape = ESCAPE.matcher(written);
+        int end = 0;
+        while (escape.find()) {
+            value.writeBytes(
+                    written.substring(end, escape.start()).getBytes(StandardCharsets.UTF_8));
+            end = escape.end();
+            if (escape.group("octal") != null) {
+                value.write(Integer.parseInt(escape.group("octal"), 8));
+            } else if (escape.group("hex") != null) {
+                value.write(Integer.parseInt(escape.group("hex"), 16));
+            } else {
+                value.writeBytes(escape(escape.group("other")).getBytes(StandardCharsets.UTF_8));
+            }
         }
-        return value.toString();
+        value.writeBytes(written.substring(end).getBytes(StandardCharsets.UTF_8));
+        return Utf8.decode(value.toByteArray());
     }
 
-    private static char escape(char letter) {
+    private static String escape(String letter) {
         return switch (letter) {
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'v' -> '\u000B';
+            case "b" -> "\b";
+            case "f" -> "\f";
+            case "n" -> "\n";
+            case "r" -> "\r";
+            case "t" -> "\t";
+            case "v" -> "\u000B";
             default -> letter;
         };
     }

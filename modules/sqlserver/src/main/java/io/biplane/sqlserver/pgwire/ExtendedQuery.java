@@ -54,6 +54,13 @@ final class ExtendedQuery implements CopyTransfer.Owner {
         return isInBatch;
     }
 
+    /** A simple query ends the transaction in place of a Sync; returns whether there is one. */
+    boolean handOverBatch() {
+        boolean wasInBatch = isInBatch;
+        isInBatch = false;
+        return wasInBatch;
+    }
+
     Promise<Conversation.Phase> take(FrontendMessage.Part message) {
         try {
             return act(message);

@@ -99,7 +99,7 @@ final class QueryPhase implements Conversation.Phase {
             session.ready();
             return Promise.ready(this);
         }
-        return new ScriptPhase(session, pieces, this).begin();
+        return new ScriptPhase(session, pieces, extended.handOverBatch(), this).begin();
     }
 
     /** An error outside extended queries: nothing is skipped. */

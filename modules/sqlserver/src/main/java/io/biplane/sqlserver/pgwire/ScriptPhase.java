@@ -6,6 +6,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.protocol.SessionCall;
+import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
 
 import java.util.ArrayDeque;
@@ -22,10 +23,19 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
     private final boolean isBatch;
     private final Conversation.Phase after;
 
-    ScriptPhase(ClientSession session, List<SqlScript.Piece> statements, Conversation.Phase after) {
+    private boolean isCanceled;
+
+    /**
+     * @param isInBatch whether the statements join a transaction of an extended query, and end it
+     */
+    ScriptPhase(
+            ClientSession session,
+            List<SqlScript.Piece> statements,
+            boolean isInBatch,
+            Conversation.Phase after) {
         this.session = session;
         this.left = new ArrayDeque<>(statements);
-        this.isBatch = statements.size() > 1;
+        this.isBatch = isInBatch || statements.size() > 1;
         this.after = after;
     }
 
@@ -42,21 +52,31 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
     }
 
     @Override
+    public void cancel() {
+        isCanceled = true;
+    }
+
+    @Override
     public Optional<Promise<Conversation.Phase>> next() {
+        if (isCanceled) {
+            return Optional.of(refuse(SqlSession.CANCELED));
+        }
         SqlScript.Piece statement = left.remove();
         Optional<CopyStatement> copy;
         try {
             copy = copy(statement);
         } catch (SqlException failure) {
-            SqlError error = failure.error().behind(statement.offset());
-            return Optional.of(
-                    session.call(new SessionCall.Fail(error)).flatMap(reply -> fail(error)));
+            return Optional.of(refuse(failure.error().behind(statement.offset())));
         }
         if (copy.isPresent()) {
             return Optional.of(new CopyTransfer(session, copy.get(), this).begin());
         }
         return Optional.of(session.call(new SessionCall.Run(statement))
                 .flatMap(reply -> onResult(reply.result())));
+    }
+
+    private Promise<Conversation.Phase> refuse(SqlError error) {
+        return session.call(new SessionCall.Fail(error)).flatMap(reply -> fail(error));
     }
 
     /** COPY is the protocol's to carry out. */

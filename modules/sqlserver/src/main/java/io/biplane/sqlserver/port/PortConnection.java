@@ -146,7 +146,8 @@ final class PortConnection extends AbstractBehavior<PortConnection.Command> {
 
     private Behavior<Command> onCancel() {
         link.cancelStatement();
-        return this;
+        conversation.cancel();
+        return proceed();
     }
 
     /** Goes on as far as the windows and the session allow; ends when all is said and sent. */

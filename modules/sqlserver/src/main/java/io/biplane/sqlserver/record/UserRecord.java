@@ -13,7 +13,7 @@ public record UserRecord(String name, String credential, List<String> memberOf) 
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
     public static final String NO_PASSWORD = "none";
-    /** It is not for logging in. */
+    /** It is not for logging in. What proves it once it is may follow, behind a space. */
     public static final String NO_LOGIN = "nologin";
 
     /** The role whose members may do everything in their virtual cluster. */
@@ -27,7 +27,25 @@ public record UserRecord(String name, String credential, List<String> memberOf) 
     }
 
     public boolean canLogin() {
-        return !credential.equals(NO_LOGIN);
+        return !credential.startsWith(NO_LOGIN);
+    }
+
+    /** What proves it whenever it may log in. */
+    public String proof() {
+        if (canLogin()) {
+            return credential;
+        }
+        return credential.equals(NO_LOGIN)
+                ? NO_PASSWORD
+                : credential.substring(NO_LOGIN.length() + 1);
+    }
+
+    /** What is stored for a user with that {@link #proof}. */
+    public static String credential(boolean canLogin, String proof) {
+        if (canLogin) {
+            return proof;
+        }
+        return proof.equals(NO_PASSWORD) ? NO_LOGIN : NO_LOGIN + " " + proof;
     }
 
     public boolean isAdmin() {

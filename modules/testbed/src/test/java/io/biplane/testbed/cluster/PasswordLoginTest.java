@@ -126,4 +126,18 @@ class PasswordLoginTest {
         assertThat(logIn("system", "ada", "analytical"))
                 .startsWith("ErrorResponse S=FATAL C=28P01");
     }
+
+    @Test
+    void a_password_lets_nobody_in_who_may_not_log_in_and_is_kept_for_when_they_may()
+            throws Exception {
+        test.sql("main", "CREATE ROLE lin");
+        test.sql("main", "ALTER USER lin PASSWORD 'first'");
+        assertThat(logIn("main", "lin", "first")).contains("C=28P01");
+        test.sql("main", "ALTER USER lin LOGIN");
+        assertThat(logIn("main", "lin", "first")).isEqualTo("ReadyForQuery I");
+        test.sql("main", "ALTER USER lin NOLOGIN");
+        assertThat(logIn("main", "lin", "first")).contains("C=28P01");
+        test.sql("main", "ALTER USER lin LOGIN");
+        assertThat(logIn("main", "lin", "first")).isEqualTo("ReadyForQuery I");
+    }
 }

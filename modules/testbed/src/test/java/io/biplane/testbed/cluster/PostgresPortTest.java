@@ -130,6 +130,28 @@ class PostgresPortTest {
         }
     }
 
+    @Test
+    void a_copy_is_cancelled_while_it_waits_for_rows() {
+        try (TestCluster test = up()) {
+            PortClient outside = PortClient.create(test.sim, "outside");
+            test.sql("main", "CREATE TABLE copies (id INT PRIMARY KEY)");
+            PortClient.Connection copying = connect(test, outside, "n1");
+            copying.send(PostgresMessages.query("COPY copies FROM STDIN"));
+            copying.send(PostgresMessages.content().raw(new byte[] {'1', '\n'}).as('d'));
+            test.runFor(1);
+            int before = copying.heard.size();
+            ByteBuffer key = key(copying);
+            outside.connect("n1").send(cancel(key.getInt(), key.getInt()));
+            test.runFor(1);
+            copying.send(PostgresMessages.content().as('c'));
+            test.runFor(1);
+
+            assertThat(heard(copying, before).get(0)).contains("C=57014");
+            assertThat(heard(copying, before)).hasSize(2).endsWith("ReadyForQuery I");
+            assertThat(test.sql("main", "SELECT * FROM copies").rows()).isEmpty();
+        }
+    }
+
     private static byte[] cancel(int processId, int secret) {
         return PostgresMessages.content()
                 .i32(16)
