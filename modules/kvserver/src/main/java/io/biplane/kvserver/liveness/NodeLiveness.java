@@ -306,9 +306,19 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
 
     private void changeMembership(
             NodeId node, Membership membership, List<ActorRef<Stored>> replyTo) {
-        LivenessRecord known =
-                setup.view().current().record(node).orElse(LivenessRecord.initial(node));
-        change(known, known.withMembership(membership), replyTo, false);
+        LivenessRecord known = setup.view().current().record(node).orElse(null);
+        if (known == null) {
+            // It may have got its id and ended before its first heartbeat.
+            LivenessRecord first =
+                    LivenessRecord.initial(node).withMembership(membership).in(writtenFormat());
+            send(
+                    new KvRequest.PutIfAbsent(Keyspace.liveness(node), first.bytes()),
+                    new Change(first, replyTo, false));
+        } else if (known.membership().compareTo(membership) >= 0) {
+            replyTo.forEach(each -> each.tell(new Stored(known))); // there is no way back
+        } else {
+            change(known, known.withMembership(membership), replyTo, false);
+        }
     }
 
     private void change(

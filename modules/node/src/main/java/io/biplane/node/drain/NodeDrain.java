@@ -18,10 +18,9 @@ package io.biplane.node.drain;
  * {@code runDrain}.
  *
  * @param step what is being done
- * @param deadlineAtNanos when the operator's patience ends; {@code Long.MAX_VALUE} for never
  * @param remaining work left as last reported: servers, sessions, leases and leaderships
  */
-public record NodeDrain(Step step, long deadlineAtNanos, long remaining) {
+public record NodeDrain(Step step, long remaining) {
     /** Pause between two rounds. Source: CockroachDB {@code CallDrainServerSide}, 200 ms. */
     public static final long ROUND_NANOS = 200_000_000L;
 
@@ -33,18 +32,14 @@ public record NodeDrain(Step step, long deadlineAtNanos, long remaining) {
         DONE
     }
 
-    /** Begins, or goes on after an operator's patience ended, with new patience. */
-    public static NodeDrain begin(long deadlineAtNanos) {
-        return new NodeDrain(Step.TENANTS, deadlineAtNanos, 0);
+    /** Of a node that has not drained before. */
+    public static NodeDrain begin() {
+        return new NodeDrain(Step.TENANTS, 0);
     }
 
     /** Of a node that has drained before: its servers are gone, leases may have come back. */
-    public static NodeDrain again(long deadlineAtNanos) {
-        return new NodeDrain(Step.LEASES, deadlineAtNanos, 1);
-    }
-
-    public NodeDrain withDeadline(long newDeadlineAtNanos) {
-        return new NodeDrain(step, newDeadlineAtNanos, remaining);
+    public static NodeDrain again() {
+        return new NodeDrain(Step.LEASES, 1);
     }
 
     /**
@@ -58,13 +53,10 @@ public record NodeDrain(Step step, long deadlineAtNanos, long remaining) {
         return switch (step) {
             case TENANTS ->
                 tenantServers > 0
-                        ? new NodeDrain(step, deadlineAtNanos, left)
-                        : new NodeDrain(Step.SYSTEM, deadlineAtNanos, left)
-                                .onServers(0, systemServers, sessions);
+                        ? new NodeDrain(step, left)
+                        : new NodeDrain(Step.SYSTEM, left).onServers(0, systemServers, sessions);
             case SYSTEM ->
-                systemServers > 0
-                        ? new NodeDrain(step, deadlineAtNanos, left)
-                        : new NodeDrain(Step.LEASES, deadlineAtNanos, 1);
+                systemServers > 0 ? new NodeDrain(step, left) : new NodeDrain(Step.LEASES, 1);
             case LEASES, DONE -> this;
         };
     }
@@ -74,9 +66,7 @@ public record NodeDrain(Step step, long deadlineAtNanos, long remaining) {
         if (step != Step.LEASES) {
             return this;
         }
-        return left > 0
-                ? new NodeDrain(step, deadlineAtNanos, left)
-                : new NodeDrain(Step.DONE, deadlineAtNanos, 0);
+        return left > 0 ? new NodeDrain(step, left) : new NodeDrain(Step.DONE, 0);
     }
 
     public boolean isDone() {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Carries {@link NodeDrain} out for the guardian. Mutable: where the drain stands, who watches it.
@@ -34,15 +35,17 @@ final class Drainer {
     private final TimerScheduler<SystemClusterSupervisor.Command> timers;
     private final ActorRef<NodeLiveness.Stored> shown;
     private final ActorRef<Store.DrainProgress> passes;
-    private final List<DrainListener> listeners = new ArrayList<>();
+    private final List<Asker> askers = new ArrayList<>();
     /** Where the drain stands; empty before it begins, and never again. */
     private Optional<NodeDrain> drain = Optional.empty();
-    /** Whether anybody who asked for the drain wants the process to end with it. */
-    private boolean endsProcess;
+
     /** Whether a pass of lease transfers is under way, or the liveness record is being written. */
     private boolean isMovingLeases;
     /** What a drain had left when last heard of; looked at each round. */
     private Optional<VirtualClusters.Remaining> left = Optional.empty();
+
+    /** Who waits for the drain, until when, and whether the process is to end with it. */
+    private record Asker(DrainListener listener, long deadlineAtNanos, boolean endsProcess) {}
 
     /** What the guardian does next. */
     enum Verdict {
@@ -67,20 +70,17 @@ final class Drainer {
      * looks at the leases again.
      */
     void begin(DrainOptions options, DrainListener listener) {
-        long deadline = now() + limitNanos(options);
-        listeners.add(listener);
-        endsProcess |= options.shutdown();
-        timers.startSingleTimer(
-                SystemClusterSupervisor.DrainLate.INSTANCE, Duration.ofNanos(deadline - now()));
+        askers.add(new Asker(listener, now() + limitNanos(options), options.shutdown()));
+        awaitFirstDeadline();
         if (drain.filter(NodeDrain::isDone).isPresent()) {
             // It may have taken leases since, where no other replica could lead.
-            drain = Optional.of(NodeDrain.again(deadline));
+            drain = Optional.of(NodeDrain.again());
             isMovingLeases = true;
             moveLeases();
             return;
         }
         if (drain.isPresent()) {
-            drain = Optional.of(drain.get().withDeadline(deadline));
+
             // What is under way may wait for a liveness range that is gone; asking again is
             // harmless.
             isMovingLeases = false;
@@ -88,10 +88,21 @@ final class Drainer {
             proceed(drain.get());
             return;
         }
-        drain = Optional.of(NodeDrain.begin(deadline));
+        drain = Optional.of(NodeDrain.begin());
         parts.markDraining();
         emitStep(NodeDrain.Step.TENANTS);
         parts.virtualClusters().tell(VirtualClusters.DrainTenants.INSTANCE);
+    }
+
+    private OptionalLong firstDeadline() {
+        return askers.stream().mapToLong(Asker::deadlineAtNanos).min();
+    }
+
+    private void awaitFirstDeadline() {
+        firstDeadline()
+                .ifPresent(deadline -> timers.startSingleTimer(
+                        SystemClusterSupervisor.DrainLate.INSTANCE,
+                        Duration.ofNanos(Math.max(0, deadline - now()))));
     }
 
     private long limitNanos(DrainOptions options) {
@@ -161,21 +172,23 @@ final class Drainer {
     /** A pass that left something is followed by another, as long as somebody waits for it. */
     Verdict onPassOver(Store.DrainProgress progress) {
         NodeDrain after = drain.orElseThrow().onLeases(progress.remaining());
-        isMovingLeases = !after.isDone() && !listeners.isEmpty();
+        isMovingLeases = !after.isDone() && !askers.isEmpty();
         if (isMovingLeases) {
             nextRound();
         }
         return proceed(after);
     }
 
-    /** The operator's patience is over: what goes on ends by itself, nothing new is begun. */
+    /** An operator's patience is over. After the last one's, nothing new is begun. */
     Verdict onLate() {
         NodeDrain at = drain.orElseThrow();
-        if (!at.isDone()) {
-            listeners.forEach(
-                    listener -> listener.onEnd(new DrainOutcome.TimedOut(at.remaining())));
-            listeners.clear();
-        }
+        long deadline = firstDeadline().orElse(Long.MIN_VALUE);
+        List<Asker> late = askers.stream()
+                .filter(asker -> asker.deadlineAtNanos() == deadline)
+                .toList();
+        askers.removeAll(late);
+        late.forEach(asker -> asker.listener().onEnd(new DrainOutcome.TimedOut(at.remaining())));
+        awaitFirstDeadline();
         return Verdict.GO_ON;
     }
 
@@ -189,7 +202,7 @@ final class Drainer {
             return finish();
         }
         boolean beginsLeases =
-                after.step() == NodeDrain.Step.LEASES && !isMovingLeases && !listeners.isEmpty();
+                after.step() == NodeDrain.Step.LEASES && !isMovingLeases && !askers.isEmpty();
         if (beginsLeases) {
             isMovingLeases = true;
             parts.liveness().tell(new NodeLiveness.SetDraining(true, shown));
@@ -205,11 +218,12 @@ final class Drainer {
         timers.cancel(SystemClusterSupervisor.DrainLate.INSTANCE);
         emitStep(NodeDrain.Step.DONE);
         parts.services().emit(new NodeChange.DrainDone(parts.node()));
-        for (DrainListener listener : listeners) {
-            listener.onProgress("ok");
-            listener.onEnd(DrainOutcome.Drained.INSTANCE);
+        boolean endsProcess = askers.stream().anyMatch(Asker::endsProcess);
+        for (Asker asker : askers) {
+            asker.listener().onProgress("ok");
+            asker.listener().onEnd(DrainOutcome.Drained.INSTANCE);
         }
-        listeners.clear();
+        askers.clear();
         return endsProcess ? Verdict.END_PROCESS : Verdict.GO_ON;
     }
 
@@ -217,7 +231,7 @@ final class Drainer {
         parts.services().emit(new NodeChange.DrainRemaining(parts.node(), at.remaining()));
         String line = "node is draining... remaining: " + at.remaining()
                 + (at.isDone() ? " (complete)" : "");
-        listeners.forEach(listener -> listener.onProgress(line));
+        askers.forEach(asker -> asker.listener().onProgress(line));
     }
 
     private void emitStep(NodeDrain.Step step) {

@@ -151,12 +151,14 @@ final class NodeParts {
                 .map(NodeDescriptor::address)
                 .filter(before -> !before.equals(address))
                 .ifPresent(before -> services.emit(new NodeChange.NodeMoved(seat.node(), before)));
+        // The clock of a process before, of this node or at this address, may have been ahead.
+        long startedAtNanos = nodes.descriptors().stream()
+                .filter(known ->
+                        known.id().equals(seat.node()) || known.address().equals(address))
+                .mapToLong(known -> known.startedAtNanos() + 1)
+                .reduce(clock.clock().now().wallNanos(), Math::max);
         nodes.add(new NodeDescriptor(
-                seat.node(),
-                address,
-                boot.locality(),
-                boot.binary(),
-                clock.clock().now().wallNanos()));
+                seat.node(), address, boot.locality(), boot.binary(), startedAtNanos));
         rememberNodes();
         nodes.onNews(news -> context.getSelf().tell(SystemClusterSupervisor.NodesChanged.INSTANCE));
     }

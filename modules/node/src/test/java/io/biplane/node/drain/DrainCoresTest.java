@@ -88,7 +88,7 @@ class DrainCoresTest {
 
     @Test
     void when_aVirtualizedNodeDrains_then_theSystemWaitsForTheTenantsAndLeasesForBoth() {
-        NodeDrain drain = NodeDrain.begin(1_000).onServers(2, 1, 9);
+        NodeDrain drain = NodeDrain.begin().onServers(2, 1, 9);
         assertThat(drain.step()).isEqualTo(NodeDrain.Step.TENANTS);
         assertThat(drain.remaining()).isEqualTo(12);
         assertThat(drain.onLeases(0).step()).isEqualTo(NodeDrain.Step.TENANTS);
@@ -103,8 +103,7 @@ class DrainCoresTest {
 
     @Test
     void when_nothingIsVirtualized_then_theSystemServerComesFirst() {
-        assertThat(NodeDrain.begin(1_000).onServers(0, 1, 5).step())
-                .isEqualTo(NodeDrain.Step.SYSTEM);
+        assertThat(NodeDrain.begin().onServers(0, 1, 5).step()).isEqualTo(NodeDrain.Step.SYSTEM);
     }
 
     @Test

@@ -88,8 +88,12 @@ public sealed interface AdminVerb extends Verb {
         }
     }
 
-    /** {@code decommission}: takes nodes out of the cluster for good. */
-    record Decommission(List<Target> nodes) implements AdminVerb {
+    /**
+     * {@code decommission}: takes nodes out of the cluster for good.
+     *
+     * @param isOfWiped whether those are meant that the machines had before their disks were wiped
+     */
+    record Decommission(List<Target> nodes, boolean isOfWiped) implements AdminVerb {
         public static final VerbFacts FACTS =
                 new VerbFacts("decommission", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);
 
@@ -109,7 +113,7 @@ public sealed interface AdminVerb extends Verb {
 
         @Override
         public String label(List<List<String>> names) {
-            return labelled(names, ",");
+            return labelled(names, ",") + (isOfWiped ? " as before its wipe" : "");
         }
     }
 

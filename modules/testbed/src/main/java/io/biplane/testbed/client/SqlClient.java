@@ -132,7 +132,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         this.connection = new Connection(context, timers, services, config);
         recorder.started(config, () -> Stream.concat(running.stream(), backlog.stream()));
         connection.open("");
-        scheduleNext();
+        scheduleOnTime();
     }
 
     /** A client that begins to connect at once and sends its first operation when it is due. */
@@ -162,7 +162,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 config.load().workload().next(config.number(), drawn, random), dueAtOf(drawn)));
         drawn++;
         if (!config.isClosedLoop()) {
-            scheduleNext();
+            scheduleOnTime();
         }
         sendNext();
         return this;
@@ -228,15 +228,19 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         return next.isPresent();
     }
 
-    private void scheduleNext() {
-        if (!passOver()) {
-            return;
+    private void scheduleOnTime() {
+        if (passOver()) {
+            schedule(config.dueAtNanos(drawn));
         }
-        long dueAt = config.isClosedLoop() && drawn > 0
-                ? Math.max(
-                        sinceZero() + pauseNanos(),
-                        config.load().schedule().ratePerSecond() > 0 ? config.dueAtNanos(drawn) : 0)
-                : config.dueAtNanos(drawn);
+    }
+
+    /** In a closed loop. A rate is a limit: what a stall has cost is not made up for. */
+    private void scheduleBehind(Pending last) {
+        long gap = config.dueAtNanos(drawn) - config.dueAtNanos(drawn - 1);
+        schedule(Math.max(sinceZero() + pauseNanos(), last.dueAtNanos() + gap));
+    }
+
+    private void schedule(long dueAt) {
         if (dueAt < config.load().schedule().untilNanos() && phase == Phase.DUE) {
             long delay = Math.max(0, dueAt - sinceZero());
             timers.startSingleTimer(Due.INSTANCE, Duration.ofNanos(delay));
@@ -374,16 +378,16 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private void over(Pending pending, Ending ending) {
         running = Optional.empty();
         recorder.ended(config, connection.node(), sinceZero(), pending, ending);
-        goOn();
+        goOn(pending);
     }
 
-    private void goOn() {
+    private void goOn(Pending last) {
         if (phase == Phase.ENDED) {
             connection.close();
             return;
         }
         if (config.isClosedLoop()) {
-            scheduleNext();
+            scheduleBehind(last);
         }
         sendNext();
     }
@@ -425,7 +429,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         } else {
             recorder.refused(config, sinceZero(), pending);
             if (config.isClosedLoop()) {
-                scheduleNext();
+                scheduleBehind(pending);
             }
         }
     }
@@ -442,9 +446,10 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             onConnectionGone(false, "57014");
         }
         while (!backlog.isEmpty() && isTooOld(backlog.peek())) {
-            giveUp(backlog.remove(), why);
+            Pending oldest = backlog.remove();
+            giveUp(oldest, why);
             if (config.isClosedLoop()) {
-                scheduleNext();
+                scheduleBehind(oldest);
             }
         }
         sendNext();

@@ -28,6 +28,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -47,6 +49,8 @@ public final class SimNode {
     /** Who is told when the next process starts. */
     private final List<Runnable> toldOfStart = new ArrayList<>();
 
+    private final Set<NodeId> wiped = new TreeSet<>();
+
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
     /** Present while a process runs that this object booted. */
@@ -57,7 +61,8 @@ public final class SimNode {
     /** Where a node is, also after it has moved: on the machine that has its disk. */
     public static final class Location {
         private SimNode machine;
-        private boolean isDecommissioned;
+        /** A disk that is wiped comes to have another node. */
+        private final Set<NodeId> decommissioned = new TreeSet<>();
 
         private Location(SimNode machine) {
             this.machine = machine;
@@ -68,13 +73,13 @@ public final class SimNode {
             return machine;
         }
 
-        /** The node is no member of its cluster any more, whether its process runs or not. */
-        public void decommissioned() {
-            isDecommissioned = true;
+        /** That node is no member of its cluster any more, whether its process runs or not. */
+        public void decommissioned(NodeId node) {
+            decommissioned.add(node);
         }
 
         boolean isMember() {
-            return !isDecommissioned;
+            return machine.id().filter(decommissioned::contains).isEmpty();
         }
     }
 
@@ -112,9 +117,14 @@ public final class SimNode {
      */
     public void wipe() {
         host.wipeDisk();
-        location.isDecommissioned = false;
+        id().ifPresent(wiped::add);
         forgetSelfEnd();
         cluster.joins(this);
+    }
+
+    /** The nodes that were lost when this machine's disk was wiped, in order. */
+    public List<NodeId> wipedNodes() {
+        return List.copyOf(wiped);
     }
 
     /**

@@ -41,7 +41,7 @@ public final class Samples {
     private long[] dueAtNanos = new long[1024];
     private long[] sentAtNanos = new long[1024];
     private long[] doneAtNanos = new long[1024];
-    private byte[] kinds = new byte[1024];
+    private int[] kinds = new int[1024];
     private int count;
     /** Samples by operation that did not end ok. */
     private long[] errors = new long[4];
@@ -87,7 +87,7 @@ public final class Samples {
         sentAtNanos[count] = sentAt;
         doneAtNanos[count] = doneAt;
         int index = indexOf(operation);
-        kinds[count] = (byte) (index * OUTCOMES.length + outcome.ordinal());
+        kinds[count] = index * OUTCOMES.length + outcome.ordinal();
         if (outcome != Outcome.OK) {
             errors[index]++;
         }

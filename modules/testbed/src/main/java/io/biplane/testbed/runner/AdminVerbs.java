@@ -77,12 +77,17 @@ final class AdminVerbs {
      * while any has a replica.
      */
     void decommission(AdminVerb.Decommission verb, Firing firing) {
-        List<Leaving> all = firing.nodes().stream()
-                .map(world.clusters()::node)
-                .filter(node -> node.id().isPresent())
-                .map(node -> new Leaving(
-                        world.clusters().of(node.name()), node.id().orElseThrow(), node.location()))
-                .toList();
+        List<Leaving> all = new ArrayList<>();
+        for (String name : firing.nodes()) {
+            SimNode machine = world.clusters().node(name);
+            for (NodeId node : StepEffects.leaving(verb, machine)) {
+                all.add(new Leaving(world.clusters().of(name), node, machine.location()));
+            }
+        }
+        if (all.isEmpty()) {
+            firing.progress().complete(); // what it does nothing to was told already
+            return;
+        }
         firing.progress().awaits("replicas are left on a decommissioning node");
         int[] left = {all.size()};
         Runnable onEmpty = () -> {
@@ -110,7 +115,7 @@ final class AdminVerbs {
         }
         Leaving first = left.get(0);
         Runnable next = () -> {
-            first.location().decommissioned();
+            first.location().decommissioned(first.node());
             dismiss(left.subList(1, left.size()), done);
         };
         drain(

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.Condition;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.observe.RunRecorder;
@@ -40,6 +41,14 @@ final class Conditions {
                             .allMatch(node -> node.binary().isAtLeast(binaries.version()));
         }
         Condition.Node node = (Condition.Node) condition;
+        if (node.node() instanceof Target.Group group
+                && group.kind() == Target.GroupKind.ANY_NODE) {
+            // Nothing is drawn here: a draw is among nodes that run, and would miss the one meant.
+            return (group.cluster().isEmpty()
+                            ? world.clusters().nodes()
+                            : world.clusters().named(group.cluster()).nodes())
+                    .stream().anyMatch(some -> is(some, node.state()));
+        }
         return targets.resolve(step, List.of(List.of(node.node())), any -> true)
                 .filter(sides -> sides.get(0).stream()
                         .allMatch(name -> is(world.clusters().node(name), node.state())))

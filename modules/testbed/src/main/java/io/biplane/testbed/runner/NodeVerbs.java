@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -76,13 +77,17 @@ final class NodeVerbs {
     }
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
+        // One that is down already stays with the step that took it.
+        List<Location> running = locations(firing).stream()
+                .filter(node -> node.machine().isRunning())
+                .toList();
         nodes(firing).forEach(SimNode::kill);
-        haveEnded(firing);
+        haveEnded(running, firing);
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
         nodes(firing).forEach(SimNode::powerOff);
-        haveEnded(firing);
+        haveEnded(locations(firing), firing);
     }
 
     void wipe(ProcessVerb.Wipe verb, Firing firing) {
@@ -92,12 +97,12 @@ final class NodeVerbs {
                 node.wipe();
             }
         }
-        haveEnded(firing);
+        haveEnded(locations(firing), firing);
     }
 
-    private void haveEnded(Firing firing) {
+    private void haveEnded(List<Location> nodes, Firing firing) {
         Disruption disruption = disruptions.begin(firing.step());
-        locations(firing).forEach(disruption::add);
+        nodes.forEach(disruption::add);
         bringBack(firing, disruption);
     }
 
@@ -200,7 +205,14 @@ final class NodeVerbs {
     }
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
-        Each booting = (node, next) -> boot(node, restart.version(), firing, next);
+        roll(
+                restart.version(),
+                firing,
+                (node, next) -> boot(node, restart.version(), firing, next));
+    }
+
+    /** Gives each node a new process. */
+    private void roll(Optional<ClusterVersion> version, Firing firing, Each booting) {
         List<Location> down = locations(firing).stream()
                 .filter(node -> isDown(node.machine()))
                 .toList();
@@ -213,7 +225,7 @@ final class NodeVerbs {
                 locations(firing).stream().filter(node -> !down.contains(node)).toList();
         down.stream()
                 .map(Location::machine)
-                .forEach(node -> node.restart(restart.version().orElse(node.binary())));
+                .forEach(node -> node.restart(version.orElse(node.binary())));
         judgeStart(down, firing, () -> withinBudget(rest, firing, booting));
     }
 
@@ -312,8 +324,8 @@ final class NodeVerbs {
     }
 
     private void replaceBinaries(ClusterVersion version, Firing firing) {
-        withinBudget(
-                locations(firing),
+        roll(
+                Optional.of(version),
                 firing,
                 (node, next) -> replaceBinary(node.location(), version, firing, next));
     }
@@ -380,7 +392,11 @@ final class NodeVerbs {
         awaitUp(nodes, () -> {
             for (DisruptedNode one : started) {
                 SimNode node = one.machine();
-                if (isDown(node) && node.refusal().isEmpty() && !one.isKept()) {
+                if (isDrainedEarly(one)) {
+                    firing.missed(
+                            StepOutcome.Ending.OVERLAPPED,
+                            "another step drained " + node.name() + " amid its start");
+                } else if (isDown(node) && node.refusal().isEmpty() && !one.isKept()) {
                     firing.missed(
                             StepOutcome.Ending.OVERLAPPED,
                             "another step ended " + node.name() + " amid its start");
@@ -428,14 +444,23 @@ final class NodeVerbs {
                 && world.clusters().nodes().contains(machine);
     }
 
-    /** Goes on once each node serves or refuses to, or neither happened for too long. */
+    /** A process that is drained before it serves never does; one that is stopped so is gone. */
+    private boolean isDrainedEarly(DisruptedNode started) {
+        SimNode node = started.machine();
+        return !node.isReady()
+                && node.refusal().isEmpty()
+                && (node.isAskedToDrain() || isDown(node) && started.isKept());
+    }
+
+    /** Goes on once each node serves or will not, or neither happened for too long. */
     void awaitUp(List<Location> nodes, Runnable next) {
         long deadline = world.simulation().nowNanos() + BOOT_PATIENCE_NANOS;
+        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
+        Predicate<DisruptedNode> isSettled = one -> one.machine().isReady()
+                || one.machine().refusal().isPresent()
+                || isDrainedEarly(one);
         waiting.until(
-                () -> nodes.stream()
-                                .map(Location::machine)
-                                .allMatch(
-                                        node -> node.isReady() || node.refusal().isPresent())
+                () -> started.stream().allMatch(isSettled)
                         || world.simulation().nowNanos() >= deadline,
                 next);
     }

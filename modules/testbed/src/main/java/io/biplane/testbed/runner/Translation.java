@@ -161,7 +161,7 @@ public final class Translation {
                             kv.queries().readPercent(),
                             kv.queries().spanPercent(),
                             kv.queries().statements(),
-                            Math.max(32, kv.valueBytes())));
+                            kv.valueBytes()));
         }
         if (spec instanceof WorkloadSpec.Bank bank) {
             return new BankWorkload(

@@ -20,8 +20,8 @@ import java.util.List;
  * spread evenly over all, and a transaction keeps to one row.
  */
 public final class RecordsWorkload implements Workload {
-    /** Where the rows of a table with an index begin: in the last of up to 80 ranges. */
-    static final long FIRST_INDEXED_KEY = 9_000_000_000_000_000_000L;
+    /** Where the rows of a table with an index begin: in the last of up to 250,000 ranges. */
+    static final long FIRST_INDEXED_KEY = 9_223_300_000_000_000_000L;
     /** Distinct labels. Our choice: few, so that several rows have the same. */
     private static final int LABELS = 3;
     /** Most neighbouring keys that a transaction replaces, or a scan asks for. Our choice. */
@@ -113,10 +113,13 @@ public final class RecordsWorkload implements Workload {
         return keys;
     }
 
-    /** While the table is being replaced there may be none. */
     @Override
     public ClientOperation next(int client, long number, SimRandom random) {
-        ClientOperation next = draw(client, number, random);
+        return orWithoutTable(draw(client, number, random));
+    }
+
+    /** While the table is being replaced there may be none, and for good if that was cut short. */
+    private ClientOperation orWithoutTable(ClientOperation next) {
         return options.schemaChangePercent == 0 || next.refusals().containsKey(UNDEFINED_TABLE)
                 ? next
                 : next.unless(UNDEFINED_TABLE, List.of());
@@ -151,12 +154,12 @@ public final class RecordsWorkload implements Workload {
 
     @Override
     public List<ClientOperation> finalReads() {
-        return List.of(ClientOperation.read(
+        return List.of(orWithoutTable(ClientOperation.read(
                 "read-final",
                 "SELECT " + COLUMNS + " FROM " + table + " ORDER BY id",
                 List.of(),
                 List.of(),
-                rows -> rows));
+                rows -> rows)));
     }
 
     private ClientOperation read(long key) {

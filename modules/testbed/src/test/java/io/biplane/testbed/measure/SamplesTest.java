@@ -115,4 +115,14 @@ class SamplesTest {
         assertThat(samples.total("", new Window(0, 10)).unknown()).isEqualTo(1);
         assertThat(samples.firstErrorDueAt("", new Window(0, 10))).isEqualTo(1);
     }
+
+    @Test
+    void when_aWorkloadHasManyOperations_then_eachIsCounted() {
+        for (int i = 0; i < 100; i++) {
+            samples.add("f" + i, i, i, i + 1, Outcome.FAILED);
+        }
+
+        assertThat(samples.total("f99", new Window(0, MS)).errors()).isEqualTo(1);
+        assertThat(samples.total("", new Window(0, MS)).errors()).isEqualTo(100);
+    }
 }

@@ -40,6 +40,7 @@ final class LoadBinder {
         checkKeysFit(fields, workload);
         checkTimes(fields, until);
         checkRate(fields);
+        checkTimeout(fields);
         checkShares(fields);
         checkOnly(fields);
         return Optional.of(new LoadSpec(
@@ -143,6 +144,18 @@ final class LoadBinder {
                                 fields.position(LoadKeys.RATE),
                                 Problem.Kind.MEANING,
                                 "a rate of 0/s gives no load"));
+    }
+
+    private void checkTimeout(Fields fields) {
+        if (fields.value(LoadKeys.TIMEOUT) == 0) {
+            known.context()
+                    .report(
+                            fields.position(LoadKeys.TIMEOUT),
+                            Problem.Kind.MEANING,
+                            "with a timeout of 0s every operation is given up",
+                            "for clients that wait to the end, set timeout: "
+                                    + DurationText.print(horizonNanos));
+        }
     }
 
     private void checkShares(Fields fields) {

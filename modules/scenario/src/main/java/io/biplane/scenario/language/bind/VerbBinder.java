@@ -80,7 +80,9 @@ final class VerbBinder {
                     known.ofCluster(List.of(node), spare.toString()).get(0), spare);
         });
         add(VerbKeys.MARK, fields -> new MarkVerb(fields.value(VerbKeys.MARK_NAME)));
-        add(VerbKeys.DECOMMISSION, fields -> new AdminVerb.Decommission(nodes(fields)));
+        add(
+                VerbKeys.DECOMMISSION,
+                fields -> new AdminVerb.Decommission(nodes(fields), fields.value(VerbKeys.WIPED)));
         add(VerbKeys.STOP, fields -> new ProcessVerb.Stop(nodes(fields)));
         add(VerbKeys.SET_SETTING, this::setSetting);
         add(

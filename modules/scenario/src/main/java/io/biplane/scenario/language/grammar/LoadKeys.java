@@ -62,9 +62,9 @@ public final class LoadKeys {
             "ramp",
             new Drawable<>(Quantities.DURATION),
             "0s",
-            "Time over which the rate rises evenly from nothing to its full; in the closed model, "
-                    + "clients begin one after another over it. What is measured counts from the "
-                    + "start all the same.");
+            "Time over which the rate rises evenly from nothing to its full; in the closed model "
+                    + "without a rate, clients begin one after another over it. What is measured "
+                    + "counts from the start all the same.");
     public static final SchemaKey<Long> TIMEOUT = defaulted(
             "timeout",
             Quantities.DURATION,

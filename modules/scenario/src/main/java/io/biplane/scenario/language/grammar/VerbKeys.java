@@ -87,11 +87,18 @@ public final class VerbKeys {
                     + "node under a new address. Later steps call it by that machine's name.",
             MOVED,
             SPARE);
+    public static final SchemaKey<Boolean> WIPED = defaulted(
+            "wiped",
+            Names.BOOLEAN,
+            "false",
+            "Whether it means the nodes that the machine had before its disk was wiped, and not "
+                    + "the one that has joined from it since.");
     public static final VerbShape DECOMMISSION = VerbShape.withShorthand(
             AdminVerb.Decommission.FACTS,
             "Takes a node out of the cluster for good: its replicas go elsewhere, then it is "
                     + "drained and decommissioned.",
-            NODE);
+            NODE,
+            WIPED);
 
     public static final VerbShape STOP = VerbShape.withShorthand(
             ProcessVerb.Stop.FACTS, "SIGTERM: the node drains, then its process ends.", NODE);

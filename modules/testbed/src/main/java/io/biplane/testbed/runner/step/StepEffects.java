@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.step;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -60,6 +61,14 @@ public final class StepEffects {
         if (verb instanceof AdminVerb.TransferLeadership transfer) {
             return idle(transfer.range(), node, SimCluster::leader, "leadership");
         }
+        if (verb instanceof MachineFault.StallActor stall
+                && stall.actor() instanceof ActorName.Replica replica
+                && ranges.apply(replica.range())
+                        .filter(range ->
+                                node.id().filter(range.descriptor()::isOn).isEmpty())
+                        .isPresent()) {
+            return Optional.of(replica.range() + " has no replica on " + node.name());
+        }
         if (verb instanceof Remedy.Resume) {
             return when(!node.host().cpu().isPaused(), node.name() + " is not paused");
         }
@@ -68,6 +77,12 @@ public final class StepEffects {
         }
         if (verb instanceof MachineFault.LoseCores && node.host().cpu().workingCores() == 1) {
             return Optional.of(node.name() + " has one core, which stays");
+        }
+        if (verb instanceof AdminVerb.Decommission leave) {
+            return when(
+                    leaving(leave, node).isEmpty(),
+                    node.name()
+                            + (leave.isOfWiped() ? " has lost no node to a wipe" : " has no node"));
         }
         if (verb instanceof ProcessVerb.Wipe) {
             return when(!clusters.nodes().contains(node), node.name() + " has no node");
@@ -95,6 +110,11 @@ public final class StepEffects {
             return Optional.of("nobody has " + what + " of " + reference);
         }
         return when(holder.equals(node.id()), node.name() + " has " + what + " already");
+    }
+
+    /** The nodes that a decommission means on a machine. */
+    public static List<NodeId> leaving(AdminVerb.Decommission verb, SimNode machine) {
+        return verb.isOfWiped() ? machine.wipedNodes() : machine.id().stream().toList();
     }
 
     private static Optional<String> when(boolean holds, String why) {
