@@ -174,7 +174,7 @@ final class Prompt implements LiveSession.Listener {
         } else if (line.startsWith("\\record ")) {
             Path file = Path.of(line.substring("\\record ".length()).strip());
             session.recordAt(file);
-            terminal.out().print("recording to " + file + "\n");
+            terminal.out().print("copying the recording to " + file + ", where it is to go on\n");
         } else if (!line.isEmpty()) {
             performTyped(session, line);
         }

@@ -95,6 +95,7 @@ final class StatusWatch {
 
     private void onChange(String host, SqlServerChange change) {
         if (change instanceof SqlServerChange.TenantStarted started) {
+            forgetFormer(started.tenant(), started.name());
             names.put(started.tenant(), started.name());
             of(started.name()).put(host, 0);
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
@@ -110,6 +111,16 @@ final class StatusWatch {
         } else if (change instanceof SqlServerChange.SettingChanged setting
                 && setting.setting().equals(SettingNames.DEFAULT_TARGET)) {
             defaultTarget = setting.value().orElse(ClusterStatus.SYSTEM);
+        }
+    }
+
+    /** A name that another virtual cluster had before must not let that one's users in. */
+    private void forgetFormer(TenantId tenant, String name) {
+        if (names.entrySet()
+                .removeIf(entry ->
+                        entry.getValue().equals(name) && !entry.getKey().equals(tenant))) {
+            connects.remove(name);
+            meters.remove(name);
         }
     }
 

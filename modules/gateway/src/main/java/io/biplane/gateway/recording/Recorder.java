@@ -42,8 +42,8 @@ public final class Recorder implements AutoCloseable {
     /**
      * Begins a recording, in place of any that was there.
      *
-     * @param trouble told once when the disk takes no more, on the recorder's thread; the session
-     *     goes on without a recording
+     * @param trouble told on the recorder's thread of a file that cannot be written; when it is the
+     *     one in use, the session goes on without a recording
      */
     public Recorder(Path path, SessionPlan plan, Consumer<String> trouble) {
         this.trouble = trouble;
@@ -102,12 +102,29 @@ public final class Recorder implements AutoCloseable {
             if (order == null) {
                 due.acquire();
             } else if (order instanceof GoOnAt other) {
-                files.delete(other.path());
-                files.write(other.path(), 0, Files.readAllBytes(path));
-                return Optional.of(other.path());
+                if (copy(path, other.path(), files)) {
+                    return Optional.of(other.path());
+                }
             } else {
                 return Optional.empty();
             }
+        }
+    }
+
+    /** Whether the other file is another, and has all there is now. */
+    private boolean copy(Path path, Path other, PrivateFiles files) {
+        try {
+            if (Files.exists(other) && Files.isSameFile(path, other)) {
+                return false;
+            }
+            byte[] all = Files.readAllBytes(path);
+            files.delete(other);
+            files.write(other, 0, all);
+            return true;
+        } catch (IOException | UncheckedIOException refused) {
+            trouble.accept("cannot record to " + other + " (" + refused.getMessage()
+                    + "); it goes on in " + path);
+            return false;
         }
     }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -96,6 +97,21 @@ class RecordingTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(second)))
                 .isEqualTo("rw-------");
         assertThat(RecordedSession.isAt(first)).isTrue();
+    }
+
+    @Test
+    void when_theOtherFileIsTheSameOrCannotBeMade_then_itGoesOnWhereItIs() throws IOException {
+        Path first = folder.resolve("first");
+        List<String> troubles = new ArrayList<>();
+        try (Recorder recorder = new Recorder(first, PLAN, troubles::add)) {
+            INPUTS.subList(0, 2).forEach(recorder::input);
+            recorder.goOnAt(first);
+            recorder.goOnAt(first.resolve("within a file"));
+            INPUTS.subList(2, 5).forEach(recorder::input);
+            recorder.mark(new Mark(400, 1L << 51, -2));
+        }
+        assertThat(RecordedSession.read(first).inputs()).isEqualTo(INPUTS);
+        assertThat(troubles).singleElement().asString().startsWith("cannot record to");
     }
 
     @Test

@@ -18,6 +18,9 @@ public final class Pacer {
      */
     private static final long SLICE_NANOS = 20_000_000;
 
+    /** At a speed that no processor reaches, a slice would take far longer than its real time. */
+    private static final long VIRTUAL_SLICE_NANOS_MAX = 2_000_000_000L;
+
     /**
      * When the simulation lags behind by more than this, the lost time is forgotten instead of
      * chased.
@@ -199,7 +202,7 @@ public final class Pacer {
         }
         long elapsed = clock.nanoTime() - anchorWallNanos;
         long due = anchorVirtualNanos + (long) (elapsed * speed);
-        long slice = Math.max(1, (long) (SLICE_NANOS * speed));
+        long slice = Math.max(1, (long) Math.min(VIRTUAL_SLICE_NANOS_MAX, SLICE_NANOS * speed));
         long target = Math.min(limitNanos, Math.min(due, simulation.nowNanos() + slice));
         simulation.runUntil(Math.max(target, simulation.nowNanos()));
         long behind = due - simulation.nowNanos();

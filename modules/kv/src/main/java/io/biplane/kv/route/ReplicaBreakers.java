@@ -66,6 +66,9 @@ final class ReplicaBreakers {
      */
     private static final int IDLE_INTERVALS = 3;
 
+    /** Looks without time between them would keep virtual time from going on. Our choice. */
+    private static final long LOOK_NANOS_MIN = 10_000_000L;
+
     private final KvClientSetup setup;
     private final Attempts attempts;
     private final TreeMap<Replica, Breaker> breakers = new TreeMap<>();
@@ -186,7 +189,8 @@ final class ReplicaBreakers {
         if (nextLookNanos == Long.MAX_VALUE) {
             boolean isProbing = breakers.values().stream()
                     .anyMatch(breaker -> breaker.isProbed() && !breaker.isTripped());
-            nextLookNanos = nowNanos + nanos(isProbing ? TIMEOUT : INTERVAL);
+            nextLookNanos =
+                    nowNanos + Math.max(LOOK_NANOS_MIN, nanos(isProbing ? TIMEOUT : INTERVAL));
         }
     }
 

@@ -63,7 +63,7 @@ class ReplicaBreakersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "off,                 -1, -1",
+        "no ranges,           -1, -1",
         "liveness range only, -1,  6",
         "all ranges,           6,  6",
     })

@@ -29,6 +29,9 @@ final class DiskStallDetector {
     /** Between looks while a stall of any length is borne. Our choice. */
     private static final Duration BORNE_INTERVAL = Duration.ofSeconds(10);
 
+    /** A shorter limit would fill the run with looks. Our choice. */
+    private static final Duration INTERVAL_MIN = Duration.ofMillis(10);
+
     @TraceName("disk-stall-detector.look")
     private enum Look {
         INSTANCE
@@ -53,7 +56,9 @@ final class DiskStallDetector {
                 Duration stall = Duration.ofNanos(services.disk().stalledNanos());
                 if (stall.compareTo(longest) < 0) {
                     // No sync that begins from now on can be too long before that.
-                    timers.startSingleTimer(look, longest.minus(stall));
+                    Duration left = longest.minus(stall);
+                    timers.startSingleTimer(
+                            look, longest.compareTo(INTERVAL_MIN) < 0 ? INTERVAL_MIN : left);
                     return Behaviors.same();
                 }
                 stalled.accept("disk stall detected: no sync has ended for " + stall.toSeconds()

@@ -17,8 +17,6 @@ public record SettingDefinition(
         boolean isPublic,
         String description)
         implements Comparable<SettingDefinition> {
-    /** Words of the one enumeration that the model itself acts on; others take any. */
-    private static final List<String> DISTSQL_WORDS = List.of("off", "auto", "on", "always");
 
     /**
      * Stores tell of themselves each minute; 15 s for the news to travel. Source: CockroachDB
@@ -36,9 +34,9 @@ public record SettingDefinition(
      */
     public String canonical(String text) {
         String value = SettingText.canonical(type, text);
-        if (name.equals(SettingNames.DISTSQL) && !DISTSQL_WORDS.contains(value)) {
+        if (!words().isEmpty() && !words().contains(value)) {
             throw new IllegalArgumentException("invalid string value '" + text
-                    + "' for enum setting, expected one of " + String.join(", ", DISTSQL_WORDS));
+                    + "' for enum setting, expected one of " + String.join(", ", words()));
         }
         if (name.equals(SettingNames.STORE_DEAD)
                 && SettingText.durationNanos(value) < STORE_DEAD_NANOS_MIN) {
@@ -50,6 +48,15 @@ public record SettingDefinition(
                     "snapshot rate cannot be set to a value below 1.0 MiB: " + value);
         }
         return value;
+    }
+
+    /** Of the enumerations that the model itself acts on; others take any. */
+    private List<String> words() {
+        return switch (name) {
+            case SettingNames.DISTSQL -> List.of("off", "auto", "on", "always");
+            case SettingNames.BREAKERS -> List.of("no ranges", "liveness range only", "all ranges");
+            default -> List.of();
+        };
     }
 
     @Override

@@ -8,6 +8,7 @@ public final class SettingNames {
     public static final String STORE_DEAD = "server.time_until_store_dead";
     public static final String SNAPSHOT_RATE = "kv.snapshot_rebalance.max_rate";
     public static final String RANGEFEED = "kv.rangefeed.enabled";
+    public static final String BREAKERS = "kv.dist_sender.circuit_breakers.mode";
     public static final String DISTSQL = "sql.defaults.distsql";
 
     private SettingNames() {}

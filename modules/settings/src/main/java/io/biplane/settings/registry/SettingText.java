@@ -16,6 +16,9 @@ public final class SettingText {
     private static final String[] SIZE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
+    /** 1024 PiB, or 36 years: a few of them can be added to a time of day without an overflow. */
+    private static final long WHOLE_MAX = 1L << 60;
+
     private SettingText() {}
 
     /**
@@ -28,7 +31,7 @@ public final class SettingText {
         return switch (type) {
             case BOOLEAN -> String.valueOf(bool(trimmed));
             case DURATION -> printDuration(durationNanos(trimmed));
-            case BYTE_SIZE -> printSize(bytes(trimmed));
+            case BYTE_SIZE -> exactSize(bytes(trimmed));
             case INTEGER -> String.valueOf(integer(trimmed));
             case FLOAT -> number(trimmed).stripTrailingZeros().toPlainString();
             case VERSION -> ClusterVersion.parse(trimmed).toString();
@@ -64,7 +67,7 @@ public final class SettingText {
         if (end != rest.length() || rest.isEmpty()) {
             throw broken(text, "interval", "write it like 10s or 1m30s");
         }
-        long nanos = sum.setScale(0, RoundingMode.DOWN).longValueExact();
+        long nanos = whole(sum, text, "interval");
         return isNegative ? -nanos : nanos;
     }
 
@@ -123,10 +126,23 @@ public final class SettingText {
         String unit = size.group(2);
         int power = unit.isEmpty() ? 0 : Math.max(0, "bkmgtp".indexOf(unit.charAt(0)));
         long base = unit.contains("i") ? 1024 : 1000;
-        return new BigDecimal(size.group(1))
-                .multiply(BigDecimal.valueOf(base).pow(power))
-                .setScale(0, RoundingMode.DOWN)
-                .longValueExact();
+        return whole(
+                new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(base).pow(power)),
+                text,
+                "byte size");
+    }
+
+    private static long whole(BigDecimal value, String text, String type) {
+        if (value.compareTo(BigDecimal.valueOf(WHOLE_MAX)) > 0) {
+            throw broken(text, type, "out of range");
+        }
+        return value.setScale(0, RoundingMode.DOWN).longValueExact();
+    }
+
+    /** The text is what is stored, and read again by all that acts on it: it must not round. */
+    private static String exactSize(long bytes) {
+        String printed = printSize(bytes);
+        return bytes(printed) == bytes ? printed : bytes + " B";
     }
 
     /** As the modelled system prints it: {@code 128 MiB}, {@code 1.0 GiB}. */
@@ -153,11 +169,17 @@ public final class SettingText {
     }
 
     private static BigDecimal number(String text) {
+        BigDecimal number;
         try {
-            return new BigDecimal(text);
+            number = new BigDecimal(text);
         } catch (NumberFormatException notANumber) {
             throw broken(text, "float", "invalid syntax");
         }
+        double nearest = number.doubleValue();
+        if (Double.isInfinite(nearest) || nearest == 0 && number.signum() != 0) {
+            throw broken(text, "float", "out of range");
+        }
+        return number;
     }
 
     private static IllegalArgumentException broken(String text, String type, String why) {

@@ -26,6 +26,7 @@ class SettingTextTest {
         "BYTE_SIZE, 1536, 1.5 KiB",
         "BYTE_SIZE, 1 kB, 1000 B",
         "BYTE_SIZE, 0, 0 B",
+        "BYTE_SIZE, 1100KiB, 1126400 B",
         "INTEGER, 0042, 42",
         "FLOAT, 0.10, 0.1",
         "VERSION, v24.1.3, 24.1",
@@ -46,6 +47,10 @@ class SettingTextTest {
         "BYTE_SIZE, big",
         "INTEGER, 1.5",
         "FLOAT, x",
+        "FLOAT, 1e400",
+        "FLOAT, 1e-400",
+        "DURATION, 9999999h",
+        "BYTE_SIZE, 8191.9PiB",
         "VERSION, latest",
     })
     void when_aValueIsNotOfTheType_then_theTextSaysSo(SettingType type, String text) {

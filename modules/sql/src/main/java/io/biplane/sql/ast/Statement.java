@@ -18,9 +18,14 @@ public sealed interface Statement
     record Select(List<Query.CommonTable> with, Query.Body body, Ordering ordering)
             implements Plannable {}
 
-    /** Without {@code columns} all of the table's, in its order. */
+    /**
+     * Without {@code columns} all of the table's, in its order.
+     *
+     * @param conflictTarget the columns behind ON CONFLICT; without any, all that is unique
+     */
     record Insert(
             ConflictAction onConflict,
+            List<Name> conflictTarget,
             TableName table,
             List<Name> columns,
             InsertSource source,

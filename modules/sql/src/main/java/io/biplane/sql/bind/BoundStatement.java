@@ -36,6 +36,7 @@ public sealed interface BoundStatement {
             TableDescriptor table,
             Rel source,
             ConflictAction onConflict,
+            List<Integer> conflictTarget,
             List<Integer> given,
             Returning returning)
             implements BoundStatement {

@@ -47,7 +47,30 @@ final class ChangeBinder {
             source = new Rel.Values(List.of(row(table, given, List.of())));
         }
         return new BoundStatement.Insert(
-                table, source, insert.onConflict(), given, returning(insert.returning(), target));
+                table,
+                source,
+                insert.onConflict(),
+                conflictTarget(insert.conflictTarget(), table),
+                given,
+                returning(insert.returning(), target));
+    }
+
+    /** Source: PostgreSQL 15 manual, INSERT, "unique index inference". */
+    private static List<Integer> conflictTarget(List<Name> columns, TableDescriptor table) {
+        List<Integer> target = columns.stream()
+                .map(column -> ordinal(table, column))
+                .distinct()
+                .sorted()
+                .toList();
+        boolean isUnique = table.keyOrdinals().stream().sorted().toList().equals(target)
+                || table.indexes().stream().anyMatch(index -> index.isUniqueOver(target));
+        if (!target.isEmpty() && !isUnique) {
+            throw new SqlException(
+                    SqlState.INVALID_COLUMN_REFERENCE,
+                    "there is no unique or exclusion constraint matching the ON CONFLICT specification",
+                    columns.get(0).position());
+        }
+        return target;
     }
 
     private FromBinder.Bound target(Query.TableName name, Optional<String> alias) {

@@ -43,11 +43,11 @@ final class RowBinder {
         }
         if (expr instanceof Expr.InList in) {
             List<Scalar> operand = values(in.operand());
-            Scalar any = compare(BinaryOperator.EQ, operand, in.items().get(0), in.position());
-            for (Expr item : in.items().subList(1, in.items().size())) {
-                Scalar next = compare(BinaryOperator.EQ, operand, item, in.position());
-                any = Coercion.fold(new Scalar.Or(any, next));
-            }
+            Scalar any = Scalars.joined(
+                    in.items().stream()
+                            .map(item -> compare(BinaryOperator.EQ, operand, item, in.position()))
+                            .toList(),
+                    (left, right) -> Coercion.fold(new Scalar.Or(left, right)));
             return in.isNegated() ? ExprBinder.not(any) : any;
         }
         throw Unsupported.ROW_VALUE.at(expr.position()).toException();

@@ -31,6 +31,13 @@ public record IndexDescriptor(
         stored = List.copyOf(stored);
     }
 
+    /** Whether it is unique over all rows, by just these positions, which are ascending. */
+    public boolean isUniqueOver(List<Integer> ordinals) {
+        return isUnique
+                && predicateSql.isEmpty()
+                && columns.stream().map(Column::ordinal).sorted().toList().equals(ordinals);
+    }
+
     /** The same, for queries to use or not. */
     public IndexDescriptor readable(boolean isNow) {
         return new IndexDescriptor(id, name, columns, stored, isUnique, predicateSql, isNow);

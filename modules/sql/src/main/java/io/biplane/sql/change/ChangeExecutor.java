@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Runs INSERT, UPSERT, UPDATE and DELETE: reads what is needed and buffers the writes. */
@@ -37,7 +39,11 @@ public final class ChangeExecutor {
         if (change instanceof PhysicalPlan.Insert insert) {
             return PlanExecutor.open(insert.source(), context)
                     .drain(context.heldRows())
-                    .flatMap(rows -> insert(insert, rows, context));
+                    .flatMap(rows -> insert.onConflict() == ConflictAction.DO_NOTHING
+                                    && insert.table().descriptor().indexes().stream()
+                                            .anyMatch(IndexDescriptor::isUnique)
+                            ? insertFree(insert, rows, context)
+                            : insert(insert, rows, context));
         }
         if (change instanceof PhysicalPlan.Update update) {
             UpdateRun run = new UpdateRun(update, context);
@@ -102,6 +108,44 @@ public final class ChangeExecutor {
 
     private static void guard(StoredTable table, ExecContext context) {
         context.transaction().guard(table.guardKey(), table.descriptor().version());
+    }
+
+    /** Leaves out, in their order, the rows whose unique values are taken; the others must fit. */
+    private static Promise<Outcome> insertFree(
+            PhysicalPlan.Insert insert, List<Object[]> rows, ExecContext context) {
+        IndexWriter indexes = new IndexWriter(insert, context);
+        rows.forEach(row -> checkNotNull(insert.table(), row));
+        List<List<Key>> wanted = rows.stream()
+                .map(row -> indexes.conflicting(row, insert.conflictTarget()))
+                .toList();
+        List<Key> keys = wanted.stream().flatMap(List::stream).distinct().toList();
+        PhysicalPlan.Insert strict = new PhysicalPlan.Insert(
+                insert.table(),
+                insert.partial(),
+                insert.source(),
+                ConflictAction.FAIL,
+                List.of(),
+                insert.given(),
+                insert.returning());
+        if (keys.isEmpty()) {
+            return insert(strict, rows, context);
+        }
+        return context.transaction().get(keys).flatMap(existing -> {
+            TreeSet<Key> taken = new TreeSet<>();
+            for (int i = 0; i < keys.size(); i++) {
+                if (existing.get(i).isPresent()) {
+                    taken.add(keys.get(i));
+                }
+            }
+            List<Object[]> free = new ArrayList<>();
+            for (int i = 0; i < rows.size(); i++) {
+                if (wanted.get(i).stream().noneMatch(taken::contains)) {
+                    taken.addAll(wanted.get(i));
+                    free.add(rows.get(i));
+                }
+            }
+            return insert(strict, free, context);
+        });
     }
 
     private static Promise<Outcome> insert(

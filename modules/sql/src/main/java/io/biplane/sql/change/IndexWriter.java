@@ -1,14 +1,17 @@
 package io.biplane.sql.change;
 
 import io.biplane.base.key.Key;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.types.Null;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +62,31 @@ final class IndexWriter {
                 throw ChangeExecutor.duplicate(index, row.get()).toException();
             }
         }
+    }
+
+    /**
+     * The keys by which a row would conflict with another.
+     *
+     * @param target as {@link PhysicalPlan.Insert#conflictTarget}
+     */
+    List<Key> conflicting(Object[] row, List<Integer> target) {
+        List<Key> keys = new ArrayList<>();
+        TableDescriptor described = table.descriptor();
+        if (target.isEmpty()
+                || described.keyOrdinals().stream().sorted().toList().equals(target)) {
+            keys.add(table.key(row));
+        }
+        for (int i = 0; i < table.secondary().size(); i++) {
+            IndexDescriptor index = described.indexes().get(i);
+            boolean isMeant = target.isEmpty() ? index.isUnique() : index.isUniqueOver(target);
+            if (isMeant
+                    && hasEntry(i, row)
+                    && index.columns().stream()
+                            .noneMatch(column -> row[column.ordinal()] == Null.NULL)) {
+                keys.add(table.secondary().get(i).key(row));
+            }
+        }
+        return keys;
     }
 
     private boolean hasEntry(int index, Object[] row) {

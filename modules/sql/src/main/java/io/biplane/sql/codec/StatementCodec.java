@@ -25,6 +25,7 @@ final class StatementCodec {
                     (insert, out) -> target(insert, out)
                             .node(insert.source())
                             .constant(insert.onConflict())
+                            .list(insert.conflictTarget(), (ordinal, to) -> to.number(ordinal))
                             .list(insert.given(), (ordinal, to) -> to.number(ordinal))
                             .scalars(insert.returning()),
                     in -> new PhysicalPlan.Insert(
@@ -32,6 +33,7 @@ final class StatementCodec {
                             partial(in),
                             in.node(),
                             in.constant(CONFLICTS),
+                            in.list(PlanReader::number),
                             in.list(PlanReader::number),
                             in.scalars())),
             form(

@@ -5,6 +5,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.Rel.JoinKind;
 import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Null;
 
 import java.util.ArrayList;
@@ -64,8 +65,7 @@ final class ApplyOperator implements Operator {
                 continue;
             }
             Object[] values = PlanOperators.evaluate(arguments, row, context.eval());
-            // Equal numbers of another scale may give another text.
-            List<Object> key = Arrays.asList(values);
+            List<Object> key = key(values);
             List<Object[]> matches = plan.isStable() ? known.get(key) : null;
             if (matches == null) {
                 int next = i + 1;
@@ -74,7 +74,7 @@ final class ApplyOperator implements Operator {
                         .drain(heldRun)
                         .flatMap(found -> {
                             heldRun.release();
-                            remember(key, found);
+                            remember(key, values, found);
                             add(row, found, joined);
                             return join(rows, next, joined);
                         });
@@ -84,10 +84,19 @@ final class ApplyOperator implements Operator {
         return Promise.ready(true);
     }
 
-    private void remember(List<Object> key, List<Object[]> rows) {
+    /** Values that are merely equal may give other rows. */
+    private List<Object> key(Object[] values) {
+        Object[] exact = new Object[values.length];
+        for (int i = 0; i < values.length; i++) {
+            exact[i] = Datums.exact(plan.right().keys().get(i).type().kind(), values[i]);
+        }
+        return Arrays.asList(exact);
+    }
+
+    private void remember(List<Object> key, Object[] values, List<Object[]> rows) {
         if (plan.isStable()) {
             known.put(key, rows);
-            heldKnown.add(key.toArray());
+            heldKnown.add(values);
             heldKnown.addAll(rows);
         }
     }

@@ -37,8 +37,12 @@ final class ChangeBuilder {
                 && (context.CONFLICT() == null
                         || context.nameList(0).getStart().getStartIndex()
                                 < context.CONFLICT().getSymbol().getStartIndex());
+        int target = hasColumns ? 1 : 0;
         return new Statement.Insert(
                 onConflict,
+                context.nameList().size() > target
+                        ? Names.names(context.nameList(target).name())
+                        : List.of(),
                 Names.table(context.tableName()),
                 hasColumns ? Names.names(context.nameList(0).name()) : List.of(),
                 context.select() == null

@@ -83,7 +83,12 @@ public final class Unparser {
             text.append(" DEFAULT VALUES");
         }
         if (insert.onConflict() == Statement.ConflictAction.DO_NOTHING) {
-            text.append(" ON CONFLICT DO NOTHING");
+            text.append(" ON CONFLICT ")
+                    .append(
+                            insert.conflictTarget().isEmpty()
+                                    ? ""
+                                    : names(insert.conflictTarget()) + " ")
+                    .append("DO NOTHING");
         }
         return text.append(returning(insert.returning())).toString();
     }

@@ -69,12 +69,17 @@ public record PhysicalPlan(
      */
     public record Partial(int index, Scalar predicate) {}
 
-    /** @param given positions of the columns that values are given for */
+    /**
+     * @param conflictTarget positions, ascending, of the unique columns whose conflicts skip a row;
+     *     none for all that are unique
+     * @param given positions of the columns that values are given for
+     */
     public record Insert(
             StoredTable table,
             List<Partial> partial,
             PlanNode source,
             ConflictAction onConflict,
+            List<Integer> conflictTarget,
             List<Integer> given,
             List<Scalar> returning)
             implements Change {

@@ -19,8 +19,10 @@ import io.biplane.sql.types.SqlType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Makes physical plans. One planner per statement; its only state is the count of its work. */
 public final class Planner {
@@ -64,6 +66,7 @@ public final class Planner {
                     PartialIndexes.of(insert.table()),
                     plan(rewriter.rewrite(insert.source())),
                     insert.onConflict(),
+                    insert.conflictTarget(),
                     insert.given(),
                     counted(insert.returning().columns()));
         }
@@ -146,7 +149,10 @@ public final class Planner {
             return new ApplyPlanner(this::plan, this::counted).plan(apply, conditions);
         }
         if (rel instanceof Rel.SetOperation operation) {
-            return setOperation(operation, conditions);
+            Map<Boolean, List<Scalar>> byStaying = conditions.stream()
+                    .collect(Collectors.partitioningBy(
+                            condition -> tellsEqualsApart(operation, condition)));
+            return filtered(setOperation(operation, byStaying.get(false)), byStaying.get(true));
         }
         if (rel instanceof Rel.With with) {
             return new PlanNode.With(
@@ -165,7 +171,17 @@ public final class Planner {
                                 Scalars.any(column, node -> node instanceof Scalar.RowId));
     }
 
-    /** A condition on the result holds or fails for equal rows of both sides alike. */
+    private static boolean tellsEqualsApart(Rel.SetOperation operation, Scalar condition) {
+        boolean comparesRows = operation.kind().operator() != SetOperator.UNION
+                || !operation.kind().isAll();
+        return comparesRows
+                && Scalars.any(
+                        condition,
+                        node -> node instanceof Scalar.Column
+                                && node.type().kind().hasEqualVariants());
+    }
+
+    /** The conditions hold or fail for equal rows of both sides alike. */
     private PlanNode setOperation(Rel.SetOperation operation, List<Scalar> conditions) {
         PlanNode left = plan(operation.left(), conditions);
         PlanNode right = plan(operation.right(), conditions);

@@ -84,15 +84,14 @@ final class Hoisting {
 
     /** One row after the other, since each has subqueries of its own. */
     private Rel values(Rel.Values values) {
-        Optional<Rel> all = Optional.empty();
+        List<Rel> all = new ArrayList<>();
         for (List<Scalar> row : values.rows()) {
             begin(new Rel.Values(List.of(List.of())), 0);
             List<Scalar> columns = row.stream().map(this::take).toList();
-            Rel one = new Rel.Project(input, columns);
-            Combination both = new Combination(SetOperator.UNION, true);
-            all = Optional.of(all.isEmpty() ? one : new Rel.SetOperation(both, all.get(), one));
+            all.add(new Rel.Project(input, columns));
         }
-        return all.orElseThrow();
+        Combination both = new Combination(SetOperator.UNION, true);
+        return Scalars.joined(all, (first, second) -> new Rel.SetOperation(both, first, second));
     }
 
     /** A condition with a subquery is one of WHERE, unless the join is an outer one. */

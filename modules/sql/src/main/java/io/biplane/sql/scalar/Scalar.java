@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.SqlType;
 
 import java.util.List;
@@ -10,7 +11,22 @@ public sealed interface Scalar {
     SqlType type();
 
     /** {@code value} is {@code Null.NULL} for NULL. */
-    record Constant(Object value, SqlType type) implements Scalar {}
+    record Constant(Object value, SqlType type) implements Scalar {
+        /** Expressions that are equal stand for each other, which a month and 30 days cannot. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Constant that
+                    && type.equals(that.type)
+                    && value.equals(that.value)
+                    && Datums.exact(type.kind(), value)
+                            .equals(Datums.exact(type.kind(), that.value));
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * value.hashCode() + type.hashCode();
+        }
+    }
 
     /** Column {@code index} of the input row. */
     record Column(int index, SqlType type, String name) implements Scalar {}

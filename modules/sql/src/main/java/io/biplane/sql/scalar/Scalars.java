@@ -7,11 +7,14 @@ import io.biplane.sql.types.Null;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Walks over {@link Scalar} trees. */
 public final class Scalars {
+    private static final int CHAIN_MAX = 16;
+
     private Scalars() {}
 
     public static List<Scalar> children(Scalar scalar) {
@@ -152,6 +155,20 @@ public final class Scalars {
             all = new Scalar.And(all, conjunct);
         }
         return all;
+    }
+
+    /**
+     * At least one part, joined in their order by what is associative. A few make a chain; many a
+     * tree, since all that walks it takes a frame of the stack for each level.
+     */
+    public static <T> T joined(List<T> parts, BinaryOperator<T> join) {
+        if (parts.size() <= CHAIN_MAX) {
+            return parts.stream().reduce(join).orElseThrow();
+        }
+        int half = parts.size() / 2;
+        return join.apply(
+                joined(parts.subList(0, half), join),
+                joined(parts.subList(half, parts.size()), join));
     }
 
     /** Moves column numbers by {@code offset}. */

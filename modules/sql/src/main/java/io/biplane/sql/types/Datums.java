@@ -1,6 +1,7 @@
 package io.biplane.sql.types;
 
 import java.math.BigDecimal;
+import java.util.List;
 
 /** Values compared, hashed and printed, NULL included where that has a meaning. */
 public final class Datums {
@@ -36,6 +37,13 @@ public final class Datums {
             return decimal.signum() == 0 ? BigDecimal.ZERO : decimal.stripTrailingZeros();
         }
         return value instanceof Double number && number == 0 ? (Double) 0.0 : value;
+    }
+
+    /** An object that equals another only if no expression can tell their values apart. */
+    public static Object exact(Kind kind, Object value) {
+        return value != Null.NULL && kind.hasEqualVariants()
+                ? List.of(value, format(kind, value))
+                : value;
     }
 
     /** A value, or part of one, that is larger than a number. */

@@ -236,4 +236,9 @@ final class FloatKind extends Kind {
     public List<AggregateSignature> aggregates() {
         return List.of(AggregateSignature.floatSum(false), AggregateSignature.floatSum(true));
     }
+
+    @Override
+    public boolean hasEqualVariants() {
+        return true;
+    }
 }

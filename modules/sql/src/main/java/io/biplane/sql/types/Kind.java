@@ -234,6 +234,11 @@ public abstract class Kind {
         return false;
     }
 
+    /** Whether values that are equal may still be told apart: 1.0 and 1.00, a month and 30 days. */
+    public boolean hasEqualVariants() {
+        return hasCompositeKey();
+    }
+
     /** Appends the value, not NULL, to a key; self-delimiting, bytes order as values do. */
     public abstract void writeKey(KeyWriter writer, Object value);
 

@@ -11,6 +11,8 @@ import io.biplane.sql.fixture.TestServer;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Hostile sizes end in an SQLSTATE, never in a crash. */
 class LimitsTest {
@@ -186,5 +188,22 @@ class LimitsTest {
                     .as("after %d steps", steps)
                     .isEqualTo(isDone);
         }
+    }
+
+    @Test
+    void when_listsOfRowsAreLong_then_theyWork() {
+        server.run(session, "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
+        String rows = IntStream.range(1, 12_000)
+                .mapToObj(i -> ", (" + i + ", 1)")
+                .collect(Collectors.joining());
+
+        assertThat(server.run(session, "INSERT INTO t VALUES (0, (SELECT 1))" + rows)
+                        .commandTag())
+                .isEqualTo("INSERT 0 12000");
+        assertThat(server.run(
+                                session,
+                                "SELECT v FROM t WHERE k = 7 AND (k, v) IN ((0, 0)" + rows + ")")
+                        .rows())
+                .containsExactly(Row.of(1L));
     }
 }

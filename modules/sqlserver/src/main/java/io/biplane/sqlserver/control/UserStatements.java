@@ -35,6 +35,9 @@ final class UserStatements {
 
     private static final List<String> RESERVED = List.of("admin", "node", "none", "public", "root");
 
+    /** Who checks a password computes them all, on a thread that others need. Our choice. */
+    private static final int ITERATIONS_MAX = 1_000_000;
+
     private UserStatements() {}
 
     /** What one statement does to the rows it has read. */
@@ -171,7 +174,13 @@ final class UserStatements {
         if (password.isEmpty()) {
             throw new SqlException(SqlState.INVALID_PASSWORD, "empty passwords are not supported");
         }
-        if (ScramVerifier.parse(password).isPresent()) {
+        Optional<ScramVerifier> given = ScramVerifier.parse(password);
+        if (given.isPresent() && given.get().iterations() > ITERATIONS_MAX) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "a verifier may have " + ITERATIONS_MAX + " iterations at most");
+        }
+        if (given.isPresent()) {
             return password;
         }
         context.server().services().charge(LoginCosts.defaults().passwordNanos());

@@ -96,8 +96,7 @@ final class QueryPhase implements Conversation.Phase {
         List<SqlScript.Piece> pieces = SqlScript.split(sql);
         if (pieces.isEmpty()) {
             session.output().signal('I');
-            session.ready();
-            return Promise.ready(this);
+            return extended.take(FrontendMessage.Sync.INSTANCE); // it ends a batch, as any query
         }
         return new ScriptPhase(session, pieces, extended.handOverBatch(), this).begin();
     }

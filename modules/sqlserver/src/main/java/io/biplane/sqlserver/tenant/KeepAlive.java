@@ -55,7 +55,10 @@ final class KeepAlive {
     /** Until the next round. */
     Duration interval() {
         Duration set = INTERVAL.in(state.settings());
-        return set.isZero() ? SYSTEM_INTERVAL : set;
+        // The socket option counts whole seconds.
+        return set.isZero()
+                ? SYSTEM_INTERVAL
+                : Duration.ofSeconds(set.minusNanos(1).toSeconds() + 1);
     }
 
     /** One round. The last probe has an interval to be answered in, too. */

@@ -25,6 +25,9 @@ import java.util.SortedMap;
  * transactions, which are written beside those, are left out.
  */
 final class StatisticsFlush {
+    /** Rounds without time between them would keep virtual time from going on. Our choice. */
+    private static final long INTERVAL_NANOS_MIN = 100_000_000L;
+
     private static final Setting<Boolean> ENABLED =
             Setting.bool("sql.stats.flush.enabled", SettingScope.APPLICATION);
     private static final Setting<Duration> INTERVAL =
@@ -54,7 +57,7 @@ final class StatisticsFlush {
      * CockroachDB {@code sql.stats.flush.interval} and its jitter.
      */
     Duration untilNext() {
-        long nanos = INTERVAL.in(state.settings()).toNanos();
+        long nanos = Math.max(INTERVAL_NANOS_MIN, INTERVAL.in(state.settings()).toNanos());
         long drawn = setup.services().firstRoundNanos(state.name() + ".statistics", nanos / 10 * 3);
         return Duration.ofNanos(nanos / 20 * 17 + drawn);
     }

@@ -31,6 +31,11 @@ public record ClientConfig(
         return load.schedule().dueAtNanos(number, load.clients(), n);
     }
 
+    /** In a closed loop, when its {@code n}-th operation may be due, behind the last. */
+    long earliestNanos(long n, Pending last) {
+        return load.schedule().earliestNanos(number, load.clients(), n, last.dueAtNanos());
+    }
+
     boolean isClosedLoop() {
         return load.schedule().isClosedLoop();
     }

@@ -72,4 +72,20 @@ public record Schedule(
                 : atFullRate + rampNanos / 2.0;
         return fromNanos + (long) afterFrom;
     }
+
+    /**
+     * In a closed loop, when the {@code n}-th operation of a client may be due, from 1 on. The rate
+     * is a limit: what a stall has cost is not made up for, and a ramp goes by the time.
+     *
+     * @param lastNanos when the one before was due
+     */
+    long earliestNanos(int client, int clients, long n, long lastNanos) {
+        if (ratePerSecond == 0) {
+            return lastNanos;
+        }
+        long onTime = dueAtNanos(client, clients, n) - dueAtNanos(client, clients, n - 1);
+        double slower = Math.max(1, (double) rampNanos / Math.max(1, lastNanos - fromNanos));
+        return lastNanos
+                + Math.min(onTime, (long) StrictMath.ceil(clients * 1e9 / ratePerSecond * slower));
+    }
 }

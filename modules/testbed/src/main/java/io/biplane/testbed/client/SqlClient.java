@@ -234,10 +234,10 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         }
     }
 
-    /** In a closed loop. A rate is a limit: what a stall has cost is not made up for. */
+    /** In a closed loop, in which the client may think before its next operation. */
     private void scheduleBehind(Pending last) {
-        long gap = config.dueAtNanos(drawn) - config.dueAtNanos(drawn - 1);
-        schedule(Math.max(sinceZero() + pauseNanos(), last.dueAtNanos() + gap));
+        Duration pause = config.load().workload().pause(config.number(), drawn, random);
+        schedule(Math.max(sinceZero() + pause.toNanos(), config.earliestNanos(drawn, last)));
     }
 
     private void schedule(long dueAt) {
@@ -245,11 +245,6 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             long delay = Math.max(0, dueAt - sinceZero());
             timers.startSingleTimer(Due.INSTANCE, Duration.ofNanos(delay));
         }
-    }
-
-    /** How long the client thinks before its next operation. */
-    private long pauseNanos() {
-        return config.load().workload().pause(config.number(), drawn, random).toNanos();
     }
 
     private void sendNext() {

@@ -81,6 +81,13 @@ final class NodeVerbs {
         List<Location> running = locations(firing).stream()
                 .filter(node -> node.machine().isRunning())
                 .toList();
+        if (firing.step().forNanos().isPresent() && !running.isEmpty()) {
+            nodes(firing).stream()
+                    .filter(this::isDown)
+                    .forEach(node -> firing.progress()
+                            .note("step " + firing.step().id() + " leaves " + node.name()
+                                    + " down: another has ended it"));
+        }
         nodes(firing).forEach(SimNode::kill);
         haveEnded(running, firing);
     }

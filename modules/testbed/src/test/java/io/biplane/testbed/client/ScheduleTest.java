@@ -59,4 +59,16 @@ final class ScheduleTest {
         assertThat(due(new Schedule(true, 0, SECOND, 60 * SECOND, 8 * SECOND), 1))
                 .containsExactly(SECOND, 3 * SECOND, 5 * SECOND, 7 * SECOND);
     }
+
+    @Test
+    void a_closed_loop_that_has_stalled_goes_on_at_the_rate_of_that_time() {
+        Schedule schedule = new Schedule(true, 100, 0, 60 * SECOND, 20 * SECOND);
+
+        assertThat(schedule.earliestNanos(0, 1, 3, schedule.dueAtNanos(0, 1, 2)))
+                .isEqualTo(schedule.dueAtNanos(0, 1, 3));
+        assertThat(schedule.earliestNanos(0, 1, 3, 10 * SECOND))
+                .isEqualTo(10 * SECOND + SECOND / 50);
+        assertThat(schedule.earliestNanos(0, 1, 3, 25 * SECOND))
+                .isEqualTo(25 * SECOND + SECOND / 100);
+    }
 }

@@ -6,6 +6,7 @@ import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.Condition;
+import io.biplane.scenario.timeline.Target;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -85,8 +86,13 @@ public final class ConditionText {
                 if (!STATES.containsKey(call.group(1))) {
                     throw unknown(call.group(1), text);
                 }
-                return new Condition.Node(
-                        TargetText.target(argument, position), STATES.get(call.group(1)), position);
+                Target node = TargetText.target(argument, position);
+                if (node instanceof Target.Group group
+                        && group.kind() == Target.GroupKind.ANY_MINORITY) {
+                    throw BadValue.meaning(
+                            "any_minority is drawn for a verb, and has no state; name the nodes, or write any_node");
+                }
+                return new Condition.Node(node, STATES.get(call.group(1)), position);
         }
     }
 

@@ -160,6 +160,11 @@ public abstract class ElementsKind extends Kind {
     }
 
     @Override
+    public final boolean hasEqualVariants() {
+        return element.hasEqualVariants();
+    }
+
+    @Override
     public final void writeKey(KeyWriter writer, Object value) {
         for (Object item : ((SqlArray) value).elements()) {
             writer.uvarint(item == Null.NULL ? NULL_ELEMENT : ELEMENT);

@@ -120,4 +120,9 @@ public final class JsonbKind extends Kind {
     public Object readValue(KeyReader reader) {
         return parse(new String(reader.bytes(), StandardCharsets.UTF_8));
     }
+
+    @Override
+    public boolean hasEqualVariants() {
+        return true;
+    }
 }
