@@ -255,6 +255,15 @@ class RunTest {
     }
 
     @Test
+    void when_anErrorIsThrownOutsideARun_then_theCodeIs70() throws Exception {
+        Session session = session().with((request, observer) -> {
+            throw new NoClassDefFoundError("a jar is gone");
+        });
+        assertThat(session.run("run", scenario("1s").toString())).isEqualTo(70);
+        assertThat(session.err()).contains("a jar is gone");
+    }
+
+    @Test
     void when_theSimulatorFails_then_seedTimeEventAndReplayAreNamedAndTheCodeIs70()
             throws Exception {
         Session session = session().with((request, observer) -> {

@@ -101,6 +101,13 @@ class SwarmWorkersTest {
                 folder.resolve("workers").toString());
     }
 
+    private static void signal(String name, Process process) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
     /** Reads what a process says until a line fits; the whole of it when none does. */
     private static String lineOf(BufferedReader said, Pattern wanted) throws IOException {
         StringBuilder all = new StringBuilder();
@@ -157,6 +164,8 @@ class SwarmWorkersTest {
         List<Process> workers = List.of(worker(address), worker(address), worker(address));
         awaitRuns(first);
         workers.get(0).destroyForcibly();
+        // It would else be a race whether this one leaves the other any run to die with.
+        signal("STOP", workers.get(2));
         first.destroyForcibly();
         assertThat(first.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
@@ -164,9 +173,9 @@ class SwarmWorkersTest {
                 swarm(address, "--resume", folder.resolve("shared/current").toString());
         said = second.errorReader(StandardCharsets.UTF_8);
         lineOf(said, Pattern.compile(".* joined, 1 run at a time"));
-        lineOf(said, Pattern.compile(".* joined, 1 run at a time"));
         workers.get(1).destroyForcibly();
         lineOf(said, Pattern.compile(".* is gone; what it had not finished is made by others"));
+        signal("CONT", workers.get(2));
         assertThat(second.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isZero();
         assertThat(workers.get(2).waitFor(WAIT_SECONDS, TimeUnit.SECONDS))

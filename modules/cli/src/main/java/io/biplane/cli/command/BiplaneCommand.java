@@ -105,7 +105,13 @@ public final class BiplaneCommand implements Runnable {
             return ExitCode.OK.number();
         }
         CommandLine commandLine = commandLine(environment, List.of(arguments));
-        int code = commandLine.execute(arguments);
+        int code;
+        try {
+            code = commandLine.execute(arguments);
+        } catch (Error failure) {
+            // The virtual machine would end with 1, which says that something was found.
+            code = onFailure(failure, environment);
+        }
         if (((BiplaneCommand) commandLine.getCommand()).timings) {
             environment.timings().lines().forEach(line -> environment.err().print(line + "\n"));
             environment.err().flush();
@@ -226,7 +232,7 @@ public final class BiplaneCommand implements Runnable {
                 .replaceAll("is not an? (long|int)$", "is not a whole number");
     }
 
-    private static int onFailure(Exception failure, CliEnvironment environment) {
+    private static int onFailure(Throwable failure, CliEnvironment environment) {
         environment.out().flush();
         if (failure instanceof CommandFailure known) {
             environment.err().print("biplane: " + Visible.lines(known.getMessage()) + "\n");

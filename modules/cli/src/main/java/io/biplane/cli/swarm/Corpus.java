@@ -100,6 +100,8 @@ record Corpus(Path path) {
                 entries.add(new Entry(run.seed(), buildId, flags, run.file(), run.drawsOf()));
             }
         }
+        // A name with a tab or a line's end in it would leave a file that no swarm can read.
+        entries.removeIf(entry -> entry.file().matches("(?s).*[\\t\\r\\n].*"));
         String text = entries.stream().map(Entry::line).collect(Collectors.joining());
         if (!text.isEmpty() || Files.exists(path)) {
             WholeFile.write(path, text);
