@@ -133,6 +133,18 @@ final class AggregateCollector {
         }
     }
 
+    /**
+     * Set functions make their rows after groups and windows. Source: PostgreSQL 15 manual §38.5.9.
+     */
+    static void rejectSets(Scalar argument, String kind, int position) {
+        if (Scalars.any(argument, node -> node instanceof Scalar.SetResult)) {
+            throw new SqlException(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    kind + " function calls cannot contain set-returning function calls",
+                    position);
+        }
+    }
+
     /** The result of {@code aggregate}, below which no other one may be. */
     Scalar add(Aggregate aggregate, int position) {
         if (forbiddenIn.isPresent()) {
@@ -161,6 +173,7 @@ final class AggregateCollector {
                     "aggregate function calls cannot contain window function calls",
                     position);
         }
+        aggregate.operand().ifPresent(operand -> rejectSets(operand, "aggregate", position));
         rejectOuter(aggregate, position);
         positions.add(position);
         int index = aggregates.indexOf(aggregate);

@@ -93,6 +93,16 @@ final class BindingContext {
         return new BindingContext(shared, frame, commonTables, depth + 1);
     }
 
+    /** 54001 for too many of what makes a level each. */
+    static void checkCount(int count, String what, int position) {
+        if (count > DEPTH_MAX) {
+            throw new SqlException(
+                    SqlState.STATEMENT_TOO_COMPLEX,
+                    "more than " + DEPTH_MAX + " " + what + " in one query",
+                    position);
+        }
+    }
+
     int nextId() {
         return ++shared.lastId;
     }
@@ -100,6 +110,7 @@ final class BindingContext {
     BindingContext with(CommonTable table) {
         List<CommonTable> more = new ArrayList<>(commonTables);
         more.add(table);
+        checkCount(more.size(), "common tables", 0);
         return new BindingContext(shared, frame, more, depth);
     }
 

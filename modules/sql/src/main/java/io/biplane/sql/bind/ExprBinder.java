@@ -391,6 +391,7 @@ final class ExprBinder {
         List<Scalar> results = new ArrayList<>();
         List<Expr> places = new ArrayList<>();
         Optional<Scalar> operand = choice.operand().map(this::bind);
+        RowBinder.checkRepeated(operand.stream().toList(), "operand of CASE", choice.position());
         for (Expr.When when : choice.whens()) {
             conditions.add(
                     operand.isPresent()
@@ -448,6 +449,7 @@ final class ExprBinder {
         Scalar operand = bind(range.operand());
         Scalar low = bind(range.low());
         Scalar high = bind(range.high());
+        RowBinder.checkRepeated(List.of(operand, low, high), "BETWEEN", between.position());
         Scalar result = inRange(operand, low, high, between.position());
         if (between.isSymmetric()) {
             result = new Scalar.Or(result, inRange(operand, high, low, between.position()));

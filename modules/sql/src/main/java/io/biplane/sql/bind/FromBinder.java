@@ -30,9 +30,21 @@ final class FromBinder {
     }
 
     Bound bind(Optional<Query.Source> source) {
+        source.ifPresent(FromBinder::checkJoins);
         return source.isPresent()
                 ? bind(source.get())
                 : new Bound(new Rel.Values(List.of(List.of())), context.emptyScope());
+    }
+
+    /** Each join is a level for all that walks them; this does not, so that it cannot overflow. */
+    private static void checkJoins(Query.Source source) {
+        List<Query.Source> found = new ArrayList<>(List.of(source));
+        for (int i = 0; i < found.size(); i++) {
+            if (found.get(i) instanceof Query.Join join) {
+                found.addAll(List.of(join.left(), join.right()));
+            }
+        }
+        BindingContext.checkCount(found.size() / 2, "joins", 0);
     }
 
     private Bound bind(Query.Source source) {

@@ -244,7 +244,9 @@ final class FunctionBinder {
     }
 
     private static boolean matches(Overload overload, List<Scalar> arguments, boolean isExact) {
-        if (!overload.isVariadic() && overload.parameters().size() != arguments.size()) {
+        if (overload.isVariadic()
+                ? arguments.isEmpty()
+                : overload.parameters().size() != arguments.size()) {
             return false;
         }
         for (int i = 0; i < arguments.size(); i++) {

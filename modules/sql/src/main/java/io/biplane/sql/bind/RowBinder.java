@@ -53,6 +53,16 @@ final class RowBinder {
         throw Unsupported.ROW_VALUE.at(expr.position()).toException();
     }
 
+    /**
+     * 54001 if operands are too large to stand several times: nested, they would grow without end.
+     */
+    static void checkRepeated(List<Scalar> operands, String what, int position) {
+        if (operands.stream().mapToLong(Scalars::size).sum() > SIZE_MAX) {
+            throw new SqlException(
+                    SqlState.STATEMENT_TOO_COMPLEX, what + " is too large", position);
+        }
+    }
+
     private List<Scalar> values(Expr expr) {
         if (expr instanceof Expr.Row row) {
             return exprs.bind(row.items());
@@ -70,10 +80,7 @@ final class RowBinder {
         }
         List<Scalar> all = new ArrayList<>(left);
         all.addAll(right);
-        if (all.stream().mapToInt(Scalars::size).sum() > SIZE_MAX) {
-            throw new SqlException(
-                    SqlState.STATEMENT_TOO_COMPLEX, "comparison of rows is too large", position);
-        }
+        checkRepeated(all, "comparison of rows", position);
         int last = left.size() - 1;
         Scalar rest = exprs.operator(operator, left.get(last), right.get(last), position);
         for (int i = last - 1; i >= 0; i--) {

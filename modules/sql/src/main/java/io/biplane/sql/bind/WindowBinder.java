@@ -30,24 +30,32 @@ final class WindowBinder {
             throw Unsupported.OTHER_WINDOW_FUNCTION.at(windowed.position()).toException();
         }
         List<Scalar> arguments = exprs.bind(call.arguments());
-        arguments.forEach(a -> reject(a, "window functions", windowed.position()));
+        arguments.forEach(argument -> checkPlain(argument, windowed.position()));
         boolean isPlace = PLACES.contains(call.name());
         if (arguments.size() != (isPlace ? 0 : 1)) {
             throw FunctionBinder.undefined(call, arguments);
         }
         List<Scalar.WindowOrder> order = new ArrayList<>();
         for (Query.Sort key : windowed.order()) {
+            Scalar value = exprs.bind(key.expr());
+            checkPlain(value, windowed.position());
             order.add(new Scalar.WindowOrder(
-                    exprs.bind(key.expr()),
-                    key.isDescending(),
-                    key.isNullsFirst().orElse(!key.isDescending())));
+                    value, key.isDescending(), key.isNullsFirst().orElse(!key.isDescending())));
         }
+        List<Scalar> partition = exprs.bind(windowed.partition());
+        partition.forEach(key -> checkPlain(key, windowed.position()));
+
         return new Scalar.WindowCall(
                 call.name(),
                 arguments,
-                exprs.bind(windowed.partition()),
+                partition,
                 order,
                 isPlace ? SqlType.INT8 : arguments.get(0).type());
+    }
+
+    private static void checkPlain(Scalar part, int position) {
+        reject(part, "window functions", position);
+        AggregateCollector.rejectSets(part, "window", position);
     }
 
     /** 42P20 if there is a call where rows are still being chosen. */

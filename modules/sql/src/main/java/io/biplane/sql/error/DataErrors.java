@@ -2,6 +2,11 @@ package io.biplane.sql.error;
 
 /** Errors that values cause, with PostgreSQL's words. All are ready to be thrown. */
 public final class DataErrors {
+    /**
+     * Longest value that an expression makes. Our choice: far above any use, far below the heap.
+     */
+    public static final int LENGTH_MAX = 16 * 1024 * 1024;
+
     private DataErrors() {}
 
     /** 22P02: {@code text} writes no value of {@code type}. */
@@ -27,6 +32,17 @@ public final class DataErrors {
     public static SqlException fieldOutOfRange(String text) {
         return new SqlException(
                 SqlState.DATETIME_OVERFLOW, "date/time field value out of range: \"" + text + "\"");
+    }
+
+    /**
+     * To be called before a value of so many characters, bytes or elements is made.
+     *
+     * @throws SqlException 53200 above {@link #LENGTH_MAX}
+     */
+    public static void checkLength(long length) {
+        if (length > LENGTH_MAX) {
+            throw new SqlException(SqlState.OUT_OF_MEMORY, "requested text is too long");
+        }
     }
 
     public static SqlException divisionByZero() {

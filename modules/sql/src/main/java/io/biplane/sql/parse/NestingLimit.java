@@ -17,6 +17,8 @@ final class NestingLimit {
     static void check(List<? extends Token> tokens) {
         int depth = 0;
         int prefixes = 0;
+        int cases = 0;
+        int before = Token.INVALID_TYPE;
         for (Token token : tokens) {
             int type = token.getType();
             if (isPrefix(type)) {
@@ -24,12 +26,19 @@ final class NestingLimit {
             } else {
                 prefixes = 0;
             }
+            // END may be a name, too.
+            boolean isName = before == BiplaneSqlLexer.DOT || before == BiplaneSqlLexer.AS;
+            before = type;
             if (opens(type)) {
                 depth++;
             } else if (closes(type)) {
                 depth--;
+            } else if (type == BiplaneSqlLexer.CASE) {
+                cases++;
+            } else if (type == BiplaneSqlLexer.END && !isName && cases > 0) {
+                cases--;
             }
-            if (depth > SqlParser.NESTING_MAX || prefixes > SqlParser.NESTING_MAX) {
+            if (depth + cases > SqlParser.NESTING_MAX || prefixes > SqlParser.NESTING_MAX) {
                 throw new SqlException(
                         SqlState.STATEMENT_TOO_COMPLEX,
                         "expression nests deeper than " + SqlParser.NESTING_MAX + " levels",
@@ -47,14 +56,11 @@ final class NestingLimit {
     private static boolean opens(int type) {
         return type == BiplaneSqlLexer.LPAREN
                 || type == BiplaneSqlLexer.LBRACKET
-                || type == BiplaneSqlLexer.CASE
                 || type == BiplaneSqlLexer.EXPLAIN
                 || type == BiplaneSqlLexer.PREPARE;
     }
 
     private static boolean closes(int type) {
-        return type == BiplaneSqlLexer.RPAREN
-                || type == BiplaneSqlLexer.RBRACKET
-                || type == BiplaneSqlLexer.END;
+        return type == BiplaneSqlLexer.RPAREN || type == BiplaneSqlLexer.RBRACKET;
     }
 }

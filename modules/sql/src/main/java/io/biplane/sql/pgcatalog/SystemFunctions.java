@@ -120,6 +120,7 @@ final class SystemFunctions {
                 "oidvectortypes",
                 (c, a) -> ((SqlArray) a[0])
                         .elements().stream()
+                                .filter(type -> type != Null.NULL)
                                 .map(type -> Definitions.type((Long) type, -1))
                                 .collect(Collectors.joining(", ")));
         BODIES.put("pg_get_function_result", (c, a) -> procedure(a, Procedure::resultText));

@@ -1,6 +1,7 @@
 package io.biplane.sql.scalar;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Datums;
@@ -37,7 +38,10 @@ public final class ArrayFunctions {
                 }
                 StringJoiner joined =
                         new StringJoiner(arguments[1] == Null.NULL ? "" : (String) arguments[1]);
-                ((SqlArray) arguments[0]).elements().forEach(text -> joined.add((String) text));
+                ((SqlArray) arguments[0])
+                        .elements()
+                        .forEach(text ->
+                                DataErrors.checkLength(joined.add((String) text).length()));
                 return joined.toString();
             });
 
@@ -153,6 +157,7 @@ public final class ArrayFunctions {
             } else if (forNull != Null.NULL) {
                 joined.add((String) forNull);
             }
+            DataErrors.checkLength(joined.length());
         }
         return joined.toString();
     }

@@ -21,11 +21,6 @@ import java.util.TreeMap;
 /** The scalar functions, by name, with their overloads. Greatest and least are built per kind. */
 public final class Builtins {
     /**
-     * Most characters a function may produce. Our choice: far above any use, far below the heap.
-     */
-    private static final int TEXT_MAX = 16 * 1024 * 1024;
-
-    /**
      * One overload.
      *
      * @param parameters kinds of the arguments; the last one repeats if {@code isVariadic}, and
@@ -244,29 +239,19 @@ public final class Builtins {
         StringBuilder joined = new StringBuilder();
         for (Object value : values) {
             joined.append(value == Null.NULL ? "" : value);
+            DataErrors.checkLength(joined.length());
         }
-        return limited(joined.toString());
-    }
-
-    private static String limited(String text) {
-        if (text.length() > TEXT_MAX) {
-            throw tooLong();
-        }
-        return text;
-    }
-
-    private static SqlException tooLong() {
-        return new SqlException(SqlState.OUT_OF_MEMORY, "requested text is too long");
+        return joined.toString();
     }
 
     private static String trim(String text, String characters, boolean isLeft, boolean isRight) {
         int start = 0;
         int end = text.length();
-        while (isLeft && start < end && characters.indexOf(text.charAt(start)) >= 0) {
-            start++;
+        while (isLeft && start < end && characters.indexOf(text.codePointAt(start)) >= 0) {
+            start = text.offsetByCodePoints(start, 1);
         }
-        while (isRight && end > start && characters.indexOf(text.charAt(end - 1)) >= 0) {
-            end--;
+        while (isRight && end > start && characters.indexOf(text.codePointBefore(end)) >= 0) {
+            end = text.offsetByCodePoints(end, -1);
         }
         return text.substring(start, end);
     }
@@ -311,20 +296,25 @@ public final class Builtins {
         if (count <= 0) {
             return "";
         }
-        if (count > TEXT_MAX || text.length() * count > TEXT_MAX) {
-            throw tooLong();
-        }
+        DataErrors.checkLength(count);
+        DataErrors.checkLength(text.length() * count);
         return text.repeat((int) count);
     }
 
     private static String replace(String text, String part, String by) {
-        return part.isEmpty() ? text : limited(text.replace(part, by));
+        if (part.isEmpty()) {
+            return text;
+        }
+        long count = 0;
+        for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length())) {
+            count++;
+        }
+        DataErrors.checkLength(text.length() + count * (by.length() - part.length()));
+        return text.replace(part, by);
     }
 
     private static String pad(String text, long length, String filler, boolean isLeft) {
-        if (length > TEXT_MAX) {
-            throw tooLong();
-        }
+        DataErrors.checkLength(length);
         int missing = (int) Math.max(0, length) - codePoints(text);
         if (missing <= 0) {
             return substring(text, 1, Math.max(0, length));

@@ -90,6 +90,7 @@ public record SetFunction(
     /** Name and value, which may be missing. Source: PostgreSQL {@code untransformRelOptions}. */
     private static Iterator<Object[]> options(List<Object> options) {
         return options.stream()
+                .filter(option -> option != Null.NULL)
                 .map(option -> ((String) option).split("=", 2))
                 .map(sides -> new Object[] {sides[0], sides.length == 1 ? Null.NULL : sides[1]})
                 .iterator();

@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Null;
@@ -25,7 +26,7 @@ final class TextFormat {
         while (matcher.find()) {
             String value = "%";
             if (!matcher.group(4).equals("%")) {
-                int index = matcher.group(1) == null ? next : Integer.parseInt(matcher.group(1));
+                int index = matcher.group(1) == null ? next : number(matcher.group(1));
                 if (index < 1 || index >= arguments.length) {
                     throw invalid("too few arguments for format()");
                 }
@@ -33,6 +34,7 @@ final class TextFormat {
                 next = index + 1;
             }
             matcher.appendReplacement(text, Matcher.quoteReplacement(padded(value, matcher)));
+            DataErrors.checkLength(text.length());
         }
         return matcher.appendTail(text).toString();
     }
@@ -58,9 +60,19 @@ final class TextFormat {
         if (matcher.group(3).isEmpty()) {
             return value;
         }
-        int missing = Integer.parseInt(matcher.group(3)) - value.length();
+        int width = number(matcher.group(3));
+        DataErrors.checkLength(width);
+        int missing = width - value.length();
         String blanks = " ".repeat(Math.max(0, missing));
         return matcher.group(2).isEmpty() ? blanks + value : value + blanks;
+    }
+
+    private static int number(String digits) {
+        try {
+            return Integer.parseInt(digits);
+        } catch (NumberFormatException tooLarge) {
+            throw DataErrors.outOfRange("number is");
+        }
     }
 
     private static SqlException invalid(String message) {

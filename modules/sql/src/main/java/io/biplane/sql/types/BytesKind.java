@@ -41,7 +41,9 @@ final class BytesKind extends Kind {
             } else if (i + 1 < raw.length && raw[i + 1] == '\\') {
                 bytes.write('\\');
                 i++; // the second backslash
-            } else if (i + 3 < raw.length && text.substring(i + 1).matches("(?s)[0-3][0-7]{2}.*")) {
+            } else if (i + 3 < raw.length
+                    && new String(raw, i + 1, 3, StandardCharsets.ISO_8859_1)
+                            .matches("[0-3][0-7]{2}")) {
                 bytes.write((raw[i + 1] - '0') << 6 | (raw[i + 2] - '0') << 3 | raw[i + 3] - '0');
                 i += 3; // the digits
             } else {
@@ -107,6 +109,7 @@ final class BytesKind extends Kind {
         return List.of(OperatorSignature.infix("||", this, this, this, (a, b) -> {
             byte[] left = ((Bytes) a).array();
             byte[] right = ((Bytes) b).array();
+            DataErrors.checkLength((long) left.length + right.length);
             byte[] joined = Arrays.copyOf(left, left.length + right.length);
             System.arraycopy(right, 0, joined, left.length, right.length);
             return Bytes.wrap(joined);

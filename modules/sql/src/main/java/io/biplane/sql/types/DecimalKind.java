@@ -21,6 +21,10 @@ final class DecimalKind extends Kind {
     private static final MathContext QUOTIENT = new MathContext(20, RoundingMode.HALF_UP);
     /** Bounds exponents, so that a short text cannot ask for gigabytes of digits. Our choice. */
     private static final int SCALE_MAX = 10_000;
+    /** Of a declared type. Source: PostgreSQL 15 manual §8.1.2. */
+    private static final int WIDTH_MAX = 1_000;
+    /** Of a product, which doubles them. Source: the same, for digits before the point. */
+    private static final int DIGITS_MAX = 131_072;
     /** The wire's digits are of this base, four decimal ones each. Source: numeric.c. */
     private static final BigInteger WIRE_BASE = BigInteger.valueOf(10_000);
 
@@ -162,7 +166,7 @@ final class DecimalKind extends Kind {
     public Optional<SqlType> withModifiers(List<Integer> modifiers) {
         int width = modifiers.get(0);
         int scale = modifiers.size() > 1 ? modifiers.get(1) : 0;
-        return width > 0 && scale <= width
+        return width > 0 && width <= WIDTH_MAX && scale <= width
                 ? Optional.of(new SqlType(this, width, scale))
                 : Optional.empty();
     }
@@ -209,13 +213,21 @@ final class DecimalKind extends Kind {
         return List.of(
                 infix("+", (a, b) -> ((BigDecimal) a).add((BigDecimal) b)),
                 infix("-", (a, b) -> ((BigDecimal) a).subtract((BigDecimal) b)),
-                infix("*", (a, b) -> ((BigDecimal) a).multiply((BigDecimal) b)),
+                infix("*", (a, b) -> product((BigDecimal) a, (BigDecimal) b)),
                 infix("/", (a, b) -> quotient((BigDecimal) a, (BigDecimal) b)),
                 infix(
                         "//",
                         (a, b) -> ((BigDecimal) a).divideToIntegralValue(nonZero((BigDecimal) b))),
                 infix("%", (a, b) -> ((BigDecimal) a).remainder(nonZero((BigDecimal) b))),
                 OperatorSignature.prefix("-", this, this, (a, b) -> ((BigDecimal) a).negate()));
+    }
+
+    private static BigDecimal product(BigDecimal left, BigDecimal right) {
+        if (left.precision() + right.precision() > DIGITS_MAX
+                || left.scale() + right.scale() > DIGITS_MAX) {
+            throw DataErrors.outOfRange("decimal");
+        }
+        return left.multiply(right);
     }
 
     private static OperatorSignature infix(String symbol, OperatorSignature.Body body) {

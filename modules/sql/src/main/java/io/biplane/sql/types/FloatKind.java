@@ -43,7 +43,7 @@ final class FloatKind extends Kind {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
             default -> {
-                if (!word.matches("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)(e[+-]?[0-9]+)?")) {
+                if (!word.matches("[+-]?([0-9]++\\.?+[0-9]*+|\\.[0-9]+)(e[+-]?[0-9]+)?")) {
                     throw DataErrors.invalidText("float8", text);
                 }
                 yield Double.valueOf(word);

@@ -1,5 +1,6 @@
 package io.biplane.sql.types;
 
+import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
@@ -66,7 +67,12 @@ final class TextKind extends Kind.OfString {
     @Override
     public List<OperatorSignature> operators() {
         return this == STRING
-                ? List.of(OperatorSignature.infix("||", this, this, this, (a, b) -> (String) a + b))
+                ? List.of(OperatorSignature.infix("||", this, this, this, TextKind::joined))
                 : List.of();
+    }
+
+    private static Object joined(Object left, Object right) {
+        DataErrors.checkLength((long) ((String) left).length() + ((String) right).length());
+        return (String) left + right;
     }
 }

@@ -9,6 +9,8 @@ import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -205,5 +207,66 @@ class LimitsTest {
                                 "SELECT v FROM t WHERE k = 7 AND (k, v) IN ((0, 0)" + rows + ")")
                         .rows())
                 .containsExactly(Row.of(1L));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            0A000 # sum(unnest(ARRAY[1]))
+            0A000 # count(*) FILTER (WHERE generate_series(1, 2) > 1)
+            0A000 # lag(generate_series(1, 2)) OVER ()
+            42P20 # row_number() OVER (ORDER BY row_number() OVER ())
+            22003 # sum(x) FROM (VALUES (INTERVAL '2000000000 days'), (INTERVAL '2000000000 days')) v(x)
+            22008 # DATE '2020-01-01' + 1000000000000
+            22008 # '400000-01-01'::DATE > '2020-01-01'::TIMESTAMP
+            22003 # TIMESTAMP '2020-01-01' + INTERVAL '300000 years'
+            42883 # format()
+            22003 # format('%99999999999s', 'a')
+            53200 # format('%2147483647s', 'a')
+            53200 # replace(repeat('a', 100000), 'a', repeat('b', 100000))
+            53200 # array_to_string(ARRAY(SELECT generate_series(1, 1000)), repeat('x', 16000000))
+            53200 # x || x FROM (SELECT repeat('x', 16000000) AS x) s
+            22P02 # (repeat('1', 20000) || 'x')::FLOAT8
+            """)
+    void when_aValueIsNoneOrTooLarge_then_theStatementFails(String code, String selected) {
+        assertThat(server.run(session, "SELECT " + selected)
+                        .error()
+                        .orElseThrow()
+                        .code())
+                .isEqualTo(code);
+    }
+
+    @Test
+    void when_whatMakesLevelsIsRepeated_then_theStatementIsTooComplex() {
+        for (String sql : List.of(
+                "SELECT 1 FROM (SELECT 1) a" + ", (SELECT 1) a".repeat(5_000),
+                "WITH w0 AS (SELECT 1)"
+                        + IntStream.range(1, 3_000)
+                                .mapToObj(i -> ", w" + i + " AS (TABLE w" + (i - 1) + ")")
+                                .collect(Collectors.joining())
+                        + " TABLE w2999",
+                "SELECT " + "(t.end + ".repeat(5_000) + "1" + ")".repeat(5_000),
+                "SELECT " + "CASE ".repeat(13) + "k"
+                        + " WHEN 1 THEN 1 WHEN 2 THEN 2 WHEN 3 THEN 3 END".repeat(13)
+                        + " FROM (SELECT 1 AS k) s",
+                "SELECT " + "(".repeat(18) + "k" + " BETWEEN true AND true)".repeat(18)
+                        + " FROM (SELECT true AS k) s")) {
+            assertThat(server.run(session, sql).error().orElseThrow().code())
+                    .as(sql.substring(0, 30))
+                    .isEqualTo("54001");
+        }
+    }
+
+    @Test
+    void when_valuesAreOdd_then_theyAreRead() {
+        server.run(session, "CREATE TABLE t (k INTERVAL PRIMARY KEY)");
+        server.run(session, "INSERT INTO t VALUES ('6000000 years'), ('-178000000 years')");
+
+        assertThat(server.run(session, "SELECT k::STRING FROM t").rows())
+                .containsExactly(Row.of("-178000000 years"), Row.of("6000000 years"));
+        assertThat(server.run(
+                                session,
+                                "SELECT 'ééééé\\101'::BYTES = 'éééééA'::BYTES, ltrim('😀a', '😁'), oidvectortypes('{23,NULL}'::OID[])")
+                        .rows())
+                .containsExactly(Row.of(true, "😀a", "integer"));
     }
 }

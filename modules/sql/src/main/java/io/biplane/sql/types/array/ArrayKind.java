@@ -206,6 +206,7 @@ public final class ArrayKind extends ElementsKind {
     }
 
     private static SqlArray joined(List<Object> left, List<Object> right) {
+        DataErrors.checkLength((long) left.size() + right.size());
         List<Object> all = new ArrayList<>(left);
         all.addAll(right);
         return new SqlArray(all);

@@ -4,6 +4,8 @@ import static io.biplane.sql.types.Conversion.Context.ASSIGNMENT;
 import static io.biplane.sql.types.Conversion.Context.IMPLICIT;
 
 import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
@@ -39,12 +41,12 @@ public final class DateKind extends Kind.OfLong {
         }
         try {
             int year = Integer.parseInt(matcher.group(1));
-            return LocalDate.of(
+            return checked(LocalDate.of(
                                     matcher.group(5) == null ? year : 1 - year,
                                     Integer.parseInt(matcher.group(2)),
                                     Integer.parseInt(matcher.group(3)))
                             .toEpochDay()
-                    - EPOCH_DAY;
+                    - EPOCH_DAY);
         } catch (DateTimeException noDay) {
             throw DataErrors.fieldOutOfRange(text);
         }
@@ -76,7 +78,18 @@ public final class DateKind extends Kind.OfLong {
     }
 
     static Object toTimestamp(Object days) {
+        if (Math.abs((Long) days) >= Long.MAX_VALUE / Interval.DAY_MICROS) {
+            throw new SqlException(SqlState.DATETIME_OVERFLOW, "date out of range for timestamp");
+        }
         return (Long) days * Interval.DAY_MICROS;
+    }
+
+    /** Four bytes hold a date. A sum that has wrapped round is far beyond them, too. */
+    private static Long checked(long days) {
+        if (days != (int) days) {
+            throw new SqlException(SqlState.DATETIME_OVERFLOW, "date out of range");
+        }
+        return days;
     }
 
     private static Object fromTimestamp(Object micros) {
@@ -95,9 +108,12 @@ public final class DateKind extends Kind.OfLong {
     @Override
     public List<OperatorSignature> operators() {
         return List.of(
-                OperatorSignature.infix("+", this, INT8, this, (a, b) -> (Long) a + (Long) b),
-                OperatorSignature.infix("+", INT8, this, this, (a, b) -> (Long) a + (Long) b),
-                OperatorSignature.infix("-", this, INT8, this, (a, b) -> (Long) a - (Long) b),
+                OperatorSignature.infix(
+                        "+", this, INT8, this, (a, b) -> checked((Long) a + (Long) b)),
+                OperatorSignature.infix(
+                        "+", INT8, this, this, (a, b) -> checked((Long) a + (Long) b)),
+                OperatorSignature.infix(
+                        "-", this, INT8, this, (a, b) -> checked((Long) a - (Long) b)),
                 OperatorSignature.infix("-", this, this, INT8, (a, b) -> (Long) a - (Long) b));
     }
 }

@@ -90,7 +90,18 @@ public final class IntervalKind extends Kind {
 
     @Override
     public Object readKey(KeyReader reader) {
-        return new Interval(0, Math.toIntExact(reader.varint()), reader.varint());
+        long whole = reader.varint();
+        // More days than an int holds came from months, or from hours.
+        int months = whole == clamped(whole) ? 0 : clamped(whole / 30);
+        int days = clamped(whole - 30L * months);
+        return new Interval(
+                months,
+                days,
+                (whole - 30L * months - days) * Interval.DAY_MICROS + reader.varint());
+    }
+
+    private static int clamped(long number) {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, number));
     }
 
     @Override
@@ -182,7 +193,8 @@ public final class IntervalKind extends Kind {
             long shifted = LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC)
                     .plusMonths(interval.months())
                     .toEpochSecond(ZoneOffset.UTC);
-            moved += (shifted - seconds) * Clock.SECOND_MICROS;
+            moved = Math.addExact(
+                    moved, Math.multiplyExact(shifted - seconds, Clock.SECOND_MICROS));
         }
         long days = Math.multiplyExact((long) interval.days(), Interval.DAY_MICROS);
         return Math.addExact(Math.addExact(moved, days), interval.micros());
@@ -212,8 +224,16 @@ public final class IntervalKind extends Kind {
 
         @Override
         public void add(Object value) {
-            sum = sum.plus((Interval) value);
-            count++;
+            include((Interval) value, 1);
+        }
+
+        private void include(Interval part, long partCount) {
+            try {
+                sum = sum.plus(part);
+            } catch (ArithmeticException overflow) {
+                throw DataErrors.outOfRange("interval");
+            }
+            count += partCount;
         }
 
         @Override
@@ -231,8 +251,7 @@ public final class IntervalKind extends Kind {
 
         @Override
         public void merge(Object[] partial) {
-            sum = sum.plus((Interval) partial[0]);
-            count += (Long) partial[1];
+            include((Interval) partial[0], (Long) partial[1]);
         }
     }
 }
