@@ -31,7 +31,7 @@ timeline:
   - { at: 20s, id: calm, heal: {} }
 
 warmup: 0s
-horizon: 45s
+horizon: 55s
 budget: { safety_only: true }
 
 expect:
