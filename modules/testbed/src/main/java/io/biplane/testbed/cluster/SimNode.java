@@ -61,6 +61,7 @@ public final class SimNode {
     /** Where a node is, also after it has moved: on the machine that has its disk. */
     public static final class Location {
         private SimNode machine;
+        private int drainCount;
         /** A disk that is wiped comes to have another node. */
         private final Set<NodeId> decommissioned = new TreeSet<>();
 
@@ -76,6 +77,11 @@ public final class SimNode {
         /** That node is no member of its cluster any more, whether its process runs or not. */
         public void decommissioned(NodeId node) {
             decommissioned.add(node);
+        }
+
+        /** How often one of its processes was asked to drain. */
+        public int drainCount() {
+            return drainCount;
         }
 
         boolean isMember() {
@@ -308,6 +314,7 @@ public final class SimNode {
             sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
             return;
         }
+        location.drainCount++;
         cluster.observer().view(name()).reaches(DrainStage.ASKED);
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }

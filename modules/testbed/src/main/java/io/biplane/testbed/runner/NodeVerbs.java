@@ -399,7 +399,7 @@ final class NodeVerbs {
         awaitUp(nodes, () -> {
             for (DisruptedNode one : started) {
                 SimNode node = one.machine();
-                if (isDrainedEarly(one)) {
+                if (one.isDrainedEarly()) {
                     firing.missed(
                             StepOutcome.Ending.OVERLAPPED,
                             "another step drained " + node.name() + " amid its start");
@@ -451,21 +451,13 @@ final class NodeVerbs {
                 && world.clusters().nodes().contains(machine);
     }
 
-    /** A process that is drained before it serves never does; one that is stopped so is gone. */
-    private boolean isDrainedEarly(DisruptedNode started) {
-        SimNode node = started.machine();
-        return !node.isReady()
-                && node.refusal().isEmpty()
-                && (node.isAskedToDrain() || isDown(node) && started.isKept());
-    }
-
     /** Goes on once each node serves or will not, or neither happened for too long. */
     void awaitUp(List<Location> nodes, Runnable next) {
         long deadline = world.simulation().nowNanos() + BOOT_PATIENCE_NANOS;
         List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
         Predicate<DisruptedNode> isSettled = one -> one.machine().isReady()
                 || one.machine().refusal().isPresent()
-                || isDrainedEarly(one);
+                || one.isDrainedEarly();
         waiting.until(
                 () -> started.stream().allMatch(isSettled)
                         || world.simulation().nowNanos() >= deadline,

@@ -6,10 +6,10 @@ import io.biplane.testbed.cluster.SimNode.Location;
 import java.util.function.BooleanSupplier;
 
 /** A node that a step answers for, until another one has had it. */
-public record DisruptedNode(Location node, BooleanSupplier isTakenOver) {
+public record DisruptedNode(Location node, BooleanSupplier isTakenOver, int drainsBefore) {
     /** From now on. */
     public DisruptedNode(Location node) {
-        this(node, node.machine().isTakenOverFromNow());
+        this(node, node.machine().isTakenOverFromNow(), node.drainCount());
     }
 
     /** Where the node is now. */
@@ -20,5 +20,15 @@ public record DisruptedNode(Location node, BooleanSupplier isTakenOver) {
     /** Whether no other step has had it since. */
     public boolean isKept() {
         return !isTakenOver.getAsBoolean();
+    }
+
+    /**
+     * Whether its process, which was starting, has been drained before it served: it never will.
+     */
+    public boolean isDrainedEarly() {
+        return isKept()
+                && node.drainCount() > drainsBefore
+                && !machine().isReady()
+                && machine().refusal().isEmpty();
     }
 }
