@@ -30,10 +30,9 @@ public final class AuthenticationRules {
      * @param isLocal whether the client came over a unix socket, which rules call {@code local}
      */
     public static Method of(String configuration, String user, boolean isLocal) {
-        for (String line : configuration.replaceAll("#.*", "").split("[\\n;]")) {
-            String[] cells = line.strip().split("\\s+");
+        for (String line : configuration.split("[\\n;]")) {
+            String[] cells = line.replaceFirst("#.*", "").strip().split("\\s+");
             boolean isRule = cells.length >= CELLS_MIN && cells[0].equals("local") == isLocal;
-
             List<String> users = isRule ? List.of(cells[2].split(",")) : List.of();
             if (users.contains("all") || users.contains(user)) {
                 return switch (cells[cells.length - 1]) {
