@@ -153,6 +153,24 @@ class SeedsTest {
     }
 
     @Test
+    void when_allThatWasFinishedHasPassed_then_theStoreListsAnInterruption() throws Exception {
+        Path calm = Files.writeString(
+                folder.resolve("calm.yaml"),
+                "scenario: calm\nhorizon: 1s\nclusters: { e: { nodes: 1, storage: heap } }\n");
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session session = session();
+        session.with((request, observer) -> {
+            if (request.header().first().seed() == 2) {
+                session.interruption().signal();
+            }
+            return real.run(request, observer);
+        });
+        assertThat(session.run("run", calm.toString(), "--seeds", "1..9", "--jobs", "1"))
+                .isEqualTo(130);
+        assertThat(folder.resolve("store/index.html")).content().contains(">INTERRUPTED<");
+    }
+
+    @Test
     void when_jsonIsWanted_then_standardOutputIsTheSummaryAndNothingElse() throws Exception {
         Session json = session();
         assertThat(json.run("run", scenario().toString(), "--seeds", "3", "--format", "json"))

@@ -14,6 +14,7 @@ import io.biplane.kv.change.KvChange;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 
 import java.time.Duration;
@@ -40,7 +41,7 @@ import java.util.function.LongSupplier;
 final class ReplicaBreakers {
     /** Which ranges have breakers. */
     private static final Setting<String> MODE =
-            Setting.word("kv.dist_sender.circuit_breakers.mode", SettingScope.APPLICATION);
+            Setting.word(SettingNames.BREAKERS, SettingScope.APPLICATION);
 
     private static final Setting<Duration> THRESHOLD = Setting.duration(
             "kv.dist_sender.circuit_breaker.probe.threshold", SettingScope.APPLICATION);

@@ -80,7 +80,6 @@ final class Drainer {
             return;
         }
         if (drain.isPresent()) {
-
             // What is under way may wait for a liveness range that is gone; asking again is
             // harmless.
             isMovingLeases = false;

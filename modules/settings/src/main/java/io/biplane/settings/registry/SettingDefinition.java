@@ -50,7 +50,10 @@ public record SettingDefinition(
         return value;
     }
 
-    /** Of the enumerations that the model itself acts on; others take any. */
+    /**
+     * Of the enumerations that the model itself acts on; others take any. Source: CockroachDB
+     * {@code DistSenderCircuitBreakersMode}, and "SET (session setting)".
+     */
     private List<String> words() {
         return switch (name) {
             case SettingNames.DISTSQL -> List.of("off", "auto", "on", "always");

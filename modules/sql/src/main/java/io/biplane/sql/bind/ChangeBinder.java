@@ -62,7 +62,7 @@ final class ChangeBinder {
                 .distinct()
                 .sorted()
                 .toList();
-        boolean isUnique = table.keyOrdinals().stream().sorted().toList().equals(target)
+        boolean isUnique = table.isKeyedBy(target)
                 || table.indexes().stream().anyMatch(index -> index.isUniqueOver(target));
         if (!target.isEmpty() && !isUnique) {
             throw new SqlException(

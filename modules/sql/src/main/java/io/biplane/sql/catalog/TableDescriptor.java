@@ -94,6 +94,11 @@ public record TableDescriptor(
         return keyOrdinals.contains(ordinal);
     }
 
+    /** Whether the primary key consists of just these positions, which are ascending. */
+    public boolean isKeyedBy(List<Integer> ordinals) {
+        return keyOrdinals.stream().sorted().toList().equals(ordinals);
+    }
+
     /** Positions of the columns that {@code *} stands for. */
     public List<Integer> visibleOrdinals() {
         List<Integer> ordinals = new ArrayList<>(columns.size());

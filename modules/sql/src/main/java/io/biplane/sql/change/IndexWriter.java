@@ -72,8 +72,7 @@ final class IndexWriter {
     List<Key> conflicting(Object[] row, List<Integer> target) {
         List<Key> keys = new ArrayList<>();
         TableDescriptor described = table.descriptor();
-        if (target.isEmpty()
-                || described.keyOrdinals().stream().sorted().toList().equals(target)) {
+        if (target.isEmpty() || described.isKeyedBy(target)) {
             keys.add(table.key(row));
         }
         for (int i = 0; i < table.secondary().size(); i++) {

@@ -5,7 +5,7 @@ public final class DataErrors {
     /**
      * Longest value that an expression makes. Our choice: far above any use, far below the heap.
      */
-    public static final int LENGTH_MAX = 16 * 1024 * 1024;
+    private static final int LENGTH_MAX = 16 * 1024 * 1024;
 
     private DataErrors() {}
 
@@ -37,7 +37,7 @@ public final class DataErrors {
     /**
      * To be called before a value of so many characters, bytes or elements is made.
      *
-     * @throws SqlException 53200 above {@link #LENGTH_MAX}
+     * @throws SqlException 53200 above 16 Mi
      */
     public static void checkLength(long length) {
         if (length > LENGTH_MAX) {

@@ -44,10 +44,7 @@ final class Conditions {
         if (node.node() instanceof Target.Group group
                 && group.kind() == Target.GroupKind.ANY_NODE) {
             // Nothing is drawn here: a draw is among nodes that run, and would miss the one meant.
-            return (group.cluster().isEmpty()
-                            ? world.clusters().nodes()
-                            : world.clusters().named(group.cluster()).nodes())
-                    .stream().anyMatch(some -> is(some, node.state()));
+            return targets.nodesOf(group).stream().anyMatch(some -> is(some, node.state()));
         }
         return targets.resolve(step, List.of(List.of(node.node())), any -> true)
                 .filter(sides -> sides.get(0).stream()

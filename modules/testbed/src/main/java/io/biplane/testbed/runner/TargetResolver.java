@@ -305,11 +305,16 @@ final class TargetResolver {
         return node.flatMap(cluster::nodeOf).filter(SimNode::isRunning).map(SimNode::name);
     }
 
-    private List<String> group(Target.Group group, Others others, Draw draw) {
-        Set<String> named = others.named();
-        List<SimNode> meant = group.cluster().isEmpty()
+    /** Those among which a group is found: of its cluster, or of all. */
+    List<SimNode> nodesOf(Target.Group group) {
+        return group.cluster().isEmpty()
                 ? clusters.nodes()
                 : clusters.named(group.cluster()).nodes();
+    }
+
+    private List<String> group(Target.Group group, Others others, Draw draw) {
+        Set<String> named = others.named();
+        List<SimNode> meant = nodesOf(group);
         return switch (group.kind()) {
             case ALL_NODES -> names(meant);
             case OTHERS ->

@@ -62,12 +62,8 @@ public final class StepEffects {
             return idle(transfer.range(), node, SimCluster::leader, "leadership");
         }
         if (verb instanceof MachineFault.StallActor stall
-                && stall.actor() instanceof ActorName.Replica replica
-                && ranges.apply(replica.range())
-                        .filter(range ->
-                                node.id().filter(range.descriptor()::isOn).isEmpty())
-                        .isPresent()) {
-            return Optional.of(replica.range() + " has no replica on " + node.name());
+                && stall.actor() instanceof ActorName.Replica replica) {
+            return withoutReplica(replica.range(), node).or(() -> withoutProcess(node, runs));
         }
         if (verb instanceof Remedy.Resume) {
             return when(!node.host().cpu().isPaused(), node.name() + " is not paused");
@@ -89,7 +85,17 @@ public final class StepEffects {
         }
         // A machine without a process can still lose its power, with what was not synced.
         boolean isForProcess = verb.facts().fault() && !(verb instanceof ProcessVerb.PowerOff);
-        return when(isForProcess && !runs.test(node), node.name() + " does not run");
+        return isForProcess ? withoutProcess(node, runs) : Optional.empty();
+    }
+
+    private static Optional<String> withoutProcess(SimNode node, Predicate<SimNode> runs) {
+        return when(!runs.test(node), node.name() + " does not run");
+    }
+
+    private Optional<String> withoutReplica(RangeRef reference, SimNode node) {
+        return ranges.apply(reference)
+                .filter(range -> node.id().filter(range.descriptor()::isOn).isEmpty())
+                .map(range -> reference + " has no replica on " + node.name());
     }
 
     private Optional<String> idle(
@@ -103,13 +109,10 @@ public final class StepEffects {
         }
         Optional<NodeId> holder =
                 holders.apply(range.get().cluster(), range.get().id());
-        if (node.id().filter(range.get().descriptor()::isOn).isEmpty()) {
-            return Optional.of(reference + " has no replica on " + node.name());
-        }
-        if (holder.isEmpty()) {
-            return Optional.of("nobody has " + what + " of " + reference);
-        }
-        return when(holder.equals(node.id()), node.name() + " has " + what + " already");
+        return withoutReplica(reference, node)
+                .or(() -> when(holder.isEmpty(), "nobody has " + what + " of " + reference))
+                .or(() ->
+                        when(holder.equals(node.id()), node.name() + " has " + what + " already"));
     }
 
     /** The nodes that a decommission means on a machine. */
