@@ -29,6 +29,7 @@ final class FlagValues {
                 context.report(position, Problem.Kind.MEANING, path.missing(changed));
                 continue;
             }
+            checkCompared(changed, path, value, position, context);
             changed = narrowed(next.get(), path, value);
         }
         return changed;
@@ -46,6 +47,24 @@ final class FlagValues {
         Optional<Tree> read = TreeReader.read(position.file(), text, syntax);
         syntax.forEach(context::report);
         return read.orElse(new Tree.Broken(position));
+    }
+
+    /**
+     * Reports a value that a compared one would replace, or that would spread by a compared path.
+     */
+    private static void checkCompared(
+            Tree tree, KeyPath path, Tree value, SourcePosition position, ReadContext context) {
+        for (String key : tree.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of())) {
+            KeyPath compared = KeyPath.parse(key);
+            boolean isSet = value instanceof Tree.Scalar && path.covers(compared, tree);
+            if (compared.meets(path) && !isSet && !(value instanceof Tree.Broken)) {
+                context.report(
+                        position,
+                        Problem.Kind.MEANING,
+                        "'" + key + "' is compared",
+                        "give it one plain value, by that path");
+            }
+        }
     }
 
     /**

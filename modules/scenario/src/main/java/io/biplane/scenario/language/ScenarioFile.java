@@ -1,6 +1,7 @@
 package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.bind.ScenarioBinder;
+import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.OldWords;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -240,6 +241,26 @@ public final class ScenarioFile {
     /** What may surprise about the file, in file order. */
     public List<Note> notes() {
         return notes.stream().sorted(Note.IN_FILE_ORDER).toList();
+    }
+
+    /** Whether all variants have the same numbers of nodes, whatever the seed. */
+    public boolean hasFixedNodes() {
+        List<List<String>> counts =
+                variants.stream().map(one -> nodeCounts(one.tree())).distinct().toList();
+        return counts.size() == 1
+                && counts.get(0).stream().allMatch(count -> count.matches("[0-9]+"));
+    }
+
+    private static List<String> nodeCounts(Tree variant) {
+        Tree clusters = variant.at(ScenarioKeys.CLUSTERS.name()).orElseThrow();
+        return clusters.keys().stream()
+                .flatMap(name ->
+                        clusters
+                                .at(name)
+                                .flatMap(cluster -> cluster.at(ClusterKeys.NODES.name()))
+                                .stream())
+                .map(nodes -> nodes instanceof Tree.Scalar count ? count.text() : "")
+                .toList();
     }
 
     /** Seed of the overrides, else of the file, else 1. */

@@ -21,6 +21,9 @@ final class Variants {
     /** Of a name made from a label. File systems take 255 bytes, and endings come behind it. */
     private static final int FILE_NAME_LENGTH_MAX = 120;
 
+    private static final List<KeyPath> SEEDS =
+            List.of(KeyPath.parse("seed"), KeyPath.parse("from.seed"));
+
     private Variants() {}
 
     /**
@@ -79,6 +82,14 @@ final class Variants {
             Tree.Scalar key = entries.get(i).key();
             if (paths.indexOf(paths.get(i)) < i) {
                 report(key, "'" + key.text() + "' is compared twice", context);
+                continue;
+            }
+            if (SEEDS.contains(paths.get(i))) {
+                context.report(
+                        key.position(),
+                        Problem.Kind.MEANING,
+                        "'" + key.text() + "' cannot be compared: variants have the same seeds",
+                        "run the file with --seeds");
                 continue;
             }
             if (paths.get(i).set(file, key).isEmpty()) {

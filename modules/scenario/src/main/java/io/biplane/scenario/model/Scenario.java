@@ -74,12 +74,6 @@ public record Scenario(
      * All steps a reference of an expectation means: those with that id, else those with that verb.
      */
     public List<TimelineStep> steps(String idOrVerb) {
-        List<TimelineStep> byId =
-                timeline.stream().filter(step -> step.isCalled(idOrVerb)).toList();
-        return byId.isEmpty()
-                ? timeline.stream()
-                        .filter(step -> step.verb().name().equals(idOrVerb))
-                        .toList()
-                : byId;
+        return TimelineStep.meant(idOrVerb, timeline);
     }
 }

@@ -67,7 +67,8 @@ public record FaultBudget(
     public static boolean cutsItsSides(Verb verb) {
         return verb instanceof NetworkFault.Partition
                 || verb instanceof NetworkFault.OneWay
-                || verb instanceof NetworkFault.HoldPackets;
+                || verb instanceof NetworkFault.HoldPackets
+                || verb instanceof NetworkFault.SlowNetwork slow && slow.lossFraction() >= 1;
     }
 
     /** Whether the nodes of the verb's only side are away one after the other, each for a start. */

@@ -64,4 +64,17 @@ public record TimelineStep(
     public boolean isCalled(String name) {
         return id.equals(name) || group().equals(name);
     }
+
+    /**
+     * The steps of a timeline that have an id or a group; if there are none, those of such a verb.
+     */
+    public static List<TimelineStep> meant(String reference, List<TimelineStep> timeline) {
+        List<TimelineStep> named =
+                timeline.stream().filter(step -> step.isCalled(reference)).toList();
+        return named.isEmpty()
+                ? timeline.stream()
+                        .filter(step -> step.verb().name().equals(reference))
+                        .toList()
+                : named;
+    }
 }

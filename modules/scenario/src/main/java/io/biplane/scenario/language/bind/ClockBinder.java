@@ -45,7 +45,7 @@ final class ClockBinder {
                                 liveness.supportNanos()));
         return new ClockSpec(
                 fields.value(EnvironmentKeys.OFFSET),
-                fields.value(EnvironmentKeys.DRIFT),
+                Math.abs(fields.value(EnvironmentKeys.DRIFT)),
                 new ClockLimits(
                         sound ? limitNanos : KvConfig.defaults().maxOffsetNanos(),
                         fields.value(EnvironmentKeys.MAX_OFFSET_CHECK)));

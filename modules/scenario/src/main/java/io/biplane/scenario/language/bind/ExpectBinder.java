@@ -66,7 +66,12 @@ final class ExpectBinder {
                     .orElse(new Check(kind, Optional.empty(), title)));
         }
         written.stream().filter(check -> !always.contains(check.kind())).forEach(checks::add);
-        expected.always().forEach(this::checkLoad);
+        written.forEach(this::checkLoad);
+        // What a flag leaves no variant for is still to be spelled right.
+        expected.always().stream()
+                .filter(check -> !written.contains(check))
+                .forEach(check ->
+                        check.load().ifPresent(load -> known.checkLoad(load, check.position())));
         expected.always()
                 .forEach(check ->
                         check.variant().ifPresent(label -> checkVariant(label, check.position())));
@@ -136,10 +141,16 @@ final class ExpectBinder {
         }
     }
 
+    private boolean isOfThisVariant(Scope scope) {
+        return scope.variant().map(variant::has).orElse(true);
+    }
+
     /** A scope whose names lead somewhere. */
     private Scope scope(Scope scope, SourcePosition position) {
         scope.window().reference().ifPresent(step -> known.checkStep(step, position));
-        times.checkRoom(scope.window(), position, known.context());
+        if (isOfThisVariant(scope)) {
+            times.checkRoom(scope.window(), position, known.context());
+        }
         scope.variant().ifPresent(label -> checkVariant(label, position));
         int failuresBefore = known.context().failures();
         // What is not there is told once, not again for each metric.
@@ -208,7 +219,7 @@ final class ExpectBinder {
             return true;
         }
         Optional<LoadSpec> load = known.checkLoad(ofLoad.load(), position);
-        if (load.isPresent() && ofLoad.operation().isPresent()) {
+        if (load.isPresent() && ofLoad.operation().isPresent() && isOfThisVariant(scope)) {
             WorkloadSpec workload = load.get().workload();
             List<String> operations = workload.kind().operations();
             String operation = ofLoad.operation().get();
@@ -228,8 +239,7 @@ final class ExpectBinder {
      * expected, and nothing else.
      */
     private boolean checkPlace(Metric metric, Scope scope, Bound bound, SourcePosition position) {
-        boolean isOfThisVariant = scope.variant().map(variant::has).orElse(true);
-        if (scope.virtualCluster().isEmpty() || !isOfThisVariant) {
+        if (scope.virtualCluster().isEmpty() || !isOfThisVariant(scope)) {
             return true;
         }
         String place = scope.virtualCluster().get();

@@ -38,7 +38,7 @@ record Known(
     static final String SYSTEM = "system";
 
     /** A range's number where a table's name would stand: {@code east.r7}. */
-    private static final Pattern RANGE_NUMBER = Pattern.compile("r([1-9][0-9]*)");
+    private static final Pattern RANGE_NUMBER = Pattern.compile("r([1-9][0-9]{0,8})");
 
     Known withLoads(List<LoadSpec> bound) {
         return new Known(clusters, loadNames, bound, stepIds, verbs, context);
@@ -256,13 +256,16 @@ record Known(
         }
         RangeRef.OfTable table = (RangeRef.OfTable) written;
         Matcher number = RANGE_NUMBER.matcher(table.table());
-        if (clusters.areSeveral()
+        boolean namesCluster = clusters.names().stream()
+                .anyMatch(one -> one.cluster().equals(table.virtualCluster()));
+        if ((clusters.areSeveral() || namesCluster)
                 && !table.virtualCluster().contains(".")
                 && number.matches()
                 && !loadNames.contains(table.table())) {
             return clusters.named(table.virtualCluster(), position)
-                    .<RangeRef>map(cluster ->
-                            new RangeRef.ById(cluster.cluster(), Long.parseLong(number.group(1))))
+                    .<RangeRef>map(cluster -> new RangeRef.ById(
+                            clusters.areSeveral() ? cluster.cluster() : "",
+                            Long.parseLong(number.group(1))))
                     .orElse(table);
         }
         Optional<RangeRef.SystemRange> own = ownTables(table);

@@ -36,7 +36,9 @@ final class NodeWalk {
         UP,
         DRAINED,
         PAUSED,
-        DOWN
+        DOWN,
+        /** Paused by several steps, each of which may end. */
+        UNKNOWN
     }
 
     /** What is known of a node, and which step made it so. */
@@ -112,13 +114,20 @@ final class NodeWalk {
     private void apply(Event event, List<Event> all) {
         Status before = statuses.getOrDefault(event.node(), new Status(State.UP, "", 0));
         boolean isEnd = event.effect() != event.step().verb().effect();
+        if (before.state() == State.UNKNOWN) {
+            return;
+        }
         if (isEnd && !before.step().equals(event.step().id())) {
             return; // another step has had the node since
         }
         State after = switch (event.effect()) {
             case ENDS, DRAINS_AND_ENDS -> require(event, before, State.DOWN);
             case DRAINS -> require(event, before, State.DRAINED);
-            case PAUSES -> require(event, before, State.PAUSED);
+            case PAUSES ->
+                require(
+                        event,
+                        before,
+                        before.state() == State.PAUSED ? State.UNKNOWN : State.PAUSED);
             case RESUMES -> resume(event, before);
             case BOOTS -> restart(event, before, all);
             case REPLACES, NONE -> require(event, before, State.UP);
@@ -160,6 +169,7 @@ final class NodeWalk {
                         other.node().equals(event.node()) && other.atNanos() > event.atNanos())
                 .toList();
         boolean swapped = untouched
+                && event.step().verb() instanceof ProcessVerb.Restart
                 && !later.isEmpty()
                 && later.get(0).effect() == Effect.ENDS
                 && later.stream().noneMatch(other -> other.effect() == Effect.BOOTS);

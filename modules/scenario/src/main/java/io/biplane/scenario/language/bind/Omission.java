@@ -38,7 +38,7 @@ final class Omission {
         List<TimelineStep> kept = new ArrayList<>(timeline);
         kept.removeIf(
                 step -> verbs.isPresent() && !verbs.get().contains(step.verb().name()));
-        kept.removeIf(step -> omitted.stream().anyMatch(name -> isMeant(step, name)));
+        omitted.forEach(name -> kept.removeAll(TimelineStep.meant(name, timeline)));
         if (kept.size() < timeline.size()) {
             while (kept.removeIf(step -> dependsOnOther(step, timeline, kept))) {
                 // What depended on a step that has just gone goes next.
@@ -86,11 +86,7 @@ final class Omission {
     }
 
     private boolean isKept(String reference) {
-        return kept.stream().anyMatch(step -> isMeant(step, reference));
-    }
-
-    private static boolean isMeant(TimelineStep step, String reference) {
-        return step.isCalled(reference) || step.verb().name().equals(reference);
+        return TimelineStep.meant(reference, all).stream().anyMatch(kept::contains);
     }
 
     /** How much of the file is no part of the run. */

@@ -216,13 +216,19 @@ public final class ScenarioBinder {
         List<Fields> steps = fields.optional(ScenarioKeys.TIMELINE).orElse(List.of());
         List<TimelineStep> timeline = new TimelineBinder(known).bind(steps);
         boolean horizonKnown = !fields.isBroken(ScenarioKeys.HORIZON);
-        TimelineCheck check =
-                new TimelineCheck(timeline, horizonKnown ? horizonNanos : Long.MAX_VALUE, context);
+        TimelineCheck check = new TimelineCheck(
+                timeline, horizonKnown ? horizonNanos : Long.MAX_VALUE, hasQuiet(fields), context);
         check.checkEach();
         if (isSound(fields, known)) {
             check.checkWhole(known.clusters());
         }
         return timeline;
+    }
+
+    private static boolean hasQuiet(Fields fields) {
+        return fields.optional(ScenarioKeys.BUDGET)
+                .flatMap(budget -> budget.optional(BudgetKeys.QUIET))
+                .isPresent();
     }
 
     /** Whether all steps and all nodes are known. */
@@ -235,7 +241,8 @@ public final class ScenarioBinder {
         // Of a timeline with a gap no times are known.
         boolean isWhole =
                 !fields.isBroken(ScenarioKeys.TIMELINE) && !fields.isBroken(ScenarioKeys.HORIZON);
-        StepTimes times = new StepTimes(isWhole ? timeline : List.of(), horizonNanos);
+        StepTimes times =
+                new StepTimes(isWhole ? timeline : List.of(), horizonNanos, hasQuiet(fields));
         return new ExpectBinder(known, identity.variants(), identity.variant(), times)
                 .bind(
                         fields.optional(ScenarioKeys.EXPECT).orElse(ExpectShape.EXPECT.sample()),
@@ -280,8 +287,12 @@ public final class ScenarioBinder {
                 .get(StepKeys.ID.name())
                 .map(Tree::position)
                 .orElse(step.position());
-        if (ids.contains(id)) {
-            context.report(position, Problem.Kind.MEANING, "two steps have the id '" + id + "'");
+        String group = StepIds.group(id);
+        if (ids.contains(id) || ids.contains(group) || ids.contains(id + "#1")) {
+            context.report(
+                    position,
+                    Problem.Kind.MEANING,
+                    "two steps have the id '" + (ids.contains(id) ? id : group) + "'");
         }
         ids.add(id);
     }

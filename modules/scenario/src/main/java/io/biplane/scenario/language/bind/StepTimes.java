@@ -5,6 +5,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -25,11 +26,17 @@ import java.util.TreeMap;
 final class StepTimes {
     private final List<TimelineStep> steps;
     private final long horizonNanos;
+    private final boolean hasQuiet;
     /** Earliest times of firing by step id. */
     private final Map<String, Long> firesAt = new TreeMap<>();
 
-    /** Times of the steps of a whole timeline. */
-    StepTimes(List<TimelineStep> steps, long horizonNanos) {
+    /**
+     * Times of the steps of a whole timeline.
+     *
+     * @param hasQuiet whether there are quiet windows, which heal everything
+     */
+    StepTimes(List<TimelineStep> steps, long horizonNanos, boolean hasQuiet) {
+        this.hasQuiet = hasQuiet;
         this.steps = List.copyOf(steps);
         this.horizonNanos = horizonNanos;
         this.steps.forEach(this::time);
@@ -38,7 +45,7 @@ final class StepTimes {
     /** Reports a window that is empty for every step it is about. */
     void checkRoom(Scope.Window window, SourcePosition position, ReadContext context) {
         if (window instanceof Scope.During during) {
-            List<TimelineStep> meant = meant(during.step());
+            List<TimelineStep> meant = TimelineStep.meant(during.step(), steps);
             if (!meant.isEmpty() && meant.stream().allMatch(StepTimes::isOverAtOnce)) {
                 context.report(
                         position,
@@ -52,7 +59,7 @@ final class StepTimes {
                                         : ""));
             }
         } else if (window instanceof Scope.Within within) {
-            meant(within.step()).stream()
+            TimelineStep.meant(within.step(), steps).stream()
                     .min(Comparator.comparingLong(step -> overAt(step)))
                     .ifPresent(first -> checkLeft(within, first, position, context));
         }
@@ -79,17 +86,6 @@ final class StepTimes {
                         ? "give the step a 'for'"
                         : "horizon: "
                                 + DurationText.print(over + within.limitNanos() + 20_000_000_000L));
-    }
-
-    /** As {@link io.biplane.scenario.model.Scenario#steps} has it. */
-    private List<TimelineStep> meant(String reference) {
-        List<TimelineStep> named =
-                steps.stream().filter(step -> step.isCalled(reference)).toList();
-        return named.isEmpty()
-                ? steps.stream()
-                        .filter(step -> step.verb().name().equals(reference))
-                        .toList()
-                : named;
     }
 
     private static boolean isOverAtOnce(TimelineStep step) {
@@ -135,12 +131,20 @@ final class StepTimes {
         VerbFacts facts = step.verb().facts();
         // A process that ended is complete as such; only its own step brings it back.
         boolean isRule = facts.takesFor() && facts.effect() != Effect.ENDS;
-        if (isRule && steps.stream().anyMatch(other -> other.verb() instanceof Remedy)) {
+        if (isRule && (hasQuiet || steps.stream().anyMatch(other -> mayEnd(other, step)))) {
             return from;
         }
         if (step.forNanos().isPresent()) {
             return from + step.forNanos().getAsLong();
         }
         return isRule && facts.course() == Course.LASTS ? Math.max(from, horizonNanos) : from;
+    }
+
+    private static boolean mayEnd(TimelineStep step, TimelineStep rule) {
+        Effect effect = step.verb().effect();
+        return step.verb() instanceof Remedy
+                || rule.verb() instanceof MachineFault
+                        && !rule.verb().outlivesProcess()
+                        && (effect == Effect.ENDS || effect == Effect.BOOTS);
     }
 }

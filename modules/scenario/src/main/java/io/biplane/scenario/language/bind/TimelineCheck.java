@@ -42,10 +42,11 @@ final class TimelineCheck {
     private final ReadContext context;
 
     /** A check of the steps that could be bound. */
-    TimelineCheck(List<TimelineStep> steps, long horizonNanos, ReadContext context) {
+    TimelineCheck(
+            List<TimelineStep> steps, long horizonNanos, boolean hasQuiet, ReadContext context) {
         this.steps = steps;
         this.horizonNanos = horizonNanos;
-        this.times = new StepTimes(steps, horizonNanos);
+        this.times = new StepTimes(steps, horizonNanos, hasQuiet);
         this.context = context;
     }
 

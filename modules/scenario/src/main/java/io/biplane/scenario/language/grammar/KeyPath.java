@@ -119,6 +119,13 @@ public record KeyPath(List<String> keys) {
         return true;
     }
 
+    /** Whether this means every place of a file that the other does. */
+    public boolean covers(KeyPath other, Tree file) {
+        Tree mark = new Tree.Broken(file.position());
+        Optional<Tree> marked = set(file, mark);
+        return marked.equals(marked.flatMap(tree -> other.set(tree, mark)));
+    }
+
     /** The last {@code count} keys, joined by dots. */
     public String end(int count) {
         return String.join(".", keys.subList(Math.max(0, keys.size() - count), keys.size()));

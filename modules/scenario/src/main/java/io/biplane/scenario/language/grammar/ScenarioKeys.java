@@ -36,12 +36,14 @@ public final class ScenarioKeys {
             Quantities.DURATION,
             "1s",
             "Behind the horizon, what was due before may still be answered for so long, with all "
-                    + "faults in force. What has no answer then is an error.");
+                    + "faults in force until their 'for' is over; no step begins. What has no answer "
+                    + "then is an error.");
     public static final SchemaKey<Long> WARMUP = optional(
             "warmup",
             Quantities.DURATION,
             "From the beginning, what 'before' leaves out; by default until the first full second "
-                    + "in which all clients are connected and no load's rate rises.");
+                    + "in which all clients are connected and no rate rises of a load that "
+                    + "begins before the first step.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> CLUSTERS = required(
             "clusters",
             new MapShape<>(Names.NAME_TYPE, ClusterKeys.CLUSTER, 1),

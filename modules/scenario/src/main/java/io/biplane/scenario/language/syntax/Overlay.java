@@ -32,6 +32,9 @@ public final class Overlay {
             if (depth == keys.size()) {
                 return Optional.of(value);
             }
+            if (tree instanceof Tree.Scalar scalar && scalar.isEmpty()) {
+                return inNothing(depth, tree);
+            }
             String key = keys.get(depth);
             if (tree instanceof Tree.Sequence sequence) {
                 return inItems(sequence, key, depth);
@@ -66,8 +69,15 @@ public final class Overlay {
         private Optional<Tree> made(int depth) {
             boolean isLast = depth == keys.size() - 1;
             return isLast || mayMake.test(keys.subList(0, depth + 1))
-                    ? in(new Tree.Mapping(List.of(), value.position()), depth + 1)
+                    ? inNothing(depth + 1, value)
                     : Optional.empty();
+        }
+
+        /** What becomes of a section without entries. It has none that a {@code *} could mean. */
+        private Optional<Tree> inNothing(int depth, Tree place) {
+            return depth < keys.size() && keys.get(depth).equals("*")
+                    ? Optional.empty()
+                    : in(new Tree.Mapping(List.of(), place.position()), depth);
         }
 
         /** The id of a repeated step names its firings where they are written out. */

@@ -25,6 +25,18 @@ public final class TreeReader {
     /** Deeper than any scenario; ends recursive anchors. */
     private static final int DEPTH_MAX = 40;
 
+    private static final String TOO_DEEP =
+            "nested more than " + DEPTH_MAX + " levels deep, or an anchor holds itself";
+
+    private static final class TooDeep extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final transient SourcePosition position;
+
+        TooDeep(SourcePosition position) {
+            this.position = position;
+        }
+    }
+
     private final String file;
     private final List<String> lines;
     private final List<Problem> problems;
@@ -60,6 +72,10 @@ public final class TreeReader {
                 return Optional.empty();
             }
             return Optional.of(convert(root.get(), 0));
+        } catch (TooDeep deep) {
+            report(deep.position, TOO_DEEP, "");
+        } catch (StackOverflowError inParser) {
+            report(position(1, 1), TOO_DEEP, "");
         } catch (MarkedYamlEngineException notYaml) {
             reportSyntax(notYaml);
         } catch (YamlEngineException unreadable) {
@@ -74,11 +90,8 @@ public final class TreeReader {
     private Tree convert(Node node, int depth) {
         SourcePosition position = position(node.getStartMark());
         if (depth > DEPTH_MAX) {
-            report(
-                    position,
-                    "nested more than " + DEPTH_MAX + " levels deep, or an anchor holds itself",
-                    "");
-            return new Tree.Broken(position);
+            // No further: an anchor that holds itself twice has a million million items by now.
+            throw new TooDeep(position);
         }
         if (node instanceof ScalarNode scalar) {
             return new Tree.Scalar(

@@ -1,6 +1,7 @@
 package io.biplane.scenario.language.syntax;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -76,6 +77,9 @@ public final class TreeWriter {
 
     private static String scalar(Tree.Scalar scalar) {
         String text = scalar.text();
+        if (scalar.isEmpty()) {
+            return "null";
+        }
         boolean special = SPECIAL.matcher(text).matches();
         if (scalar.plain() && special && !text.startsWith("-") && !text.contains(" ")) {
             return text;
@@ -93,7 +97,11 @@ public final class TreeWriter {
                 case '\n' -> out.append("\\n");
                 case '\t' -> out.append("\\t");
                 case '\r' -> out.append("\\r");
-                default -> out.append(c);
+                default ->
+                    out.append(
+                            Character.isISOControl(c)
+                                    ? String.format(Locale.ROOT, "\\x%02x", (int) c)
+                                    : String.valueOf(c));
             }
         }
         return out.append('"').toString();

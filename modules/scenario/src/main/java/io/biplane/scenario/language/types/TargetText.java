@@ -16,8 +16,11 @@ import java.util.regex.Pattern;
 
 /** Nodes by name or role, and ranges. */
 public final class TargetText {
+    /** Of a range or a client; fits an {@code int}. */
+    private static final String NUMBER = "[1-9][0-9]{0,8}";
+
     static final String RANGE_PATTERN = Names.IN_CLUSTER + "system\\.(meta|liveness)|"
-            + Names.IN_CLUSTER + Names.NAME + "\\." + Names.NAME + "(/[1-9][0-9]*)?|r[1-9][0-9]*";
+            + Names.IN_CLUSTER + Names.NAME + "\\." + Names.NAME + "(/" + NUMBER + ")?|r" + NUMBER;
 
     private static final Map<String, Target.RangeRole> RANGE_ROLES =
             Names.wordsOf(Target.RangeRole.values());
@@ -29,14 +32,14 @@ public final class TargetText {
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
             + "|clients\\(" + Names.NAME + "\\)"
-            + "|gateway\\(" + Names.NAME + "-[1-9][0-9]*\\)"
+            + "|gateway\\(" + Names.NAME + "-" + NUMBER + "\\)"
             + "|(" + String.join("|", PLACES.keySet()) + ")\\(" + Names.NAME + "\\)"
             + "|" + Names.IN_CLUSTER + "(" + String.join("|", GROUPS.keySet()) + ")";
 
     private static final Pattern CALL = Pattern.compile("([a-z_]+)\\((.*)\\)");
     private static final Pattern TABLE_RANGE = Pattern.compile(
             "(" + Names.IN_CLUSTER + Names.NAME + ")\\.(" + Names.NAME + ")(?:/([1-9][0-9]*))?");
-    private static final Pattern CLIENT = Pattern.compile("(" + Names.NAME + ")-([1-9][0-9]*)");
+    private static final Pattern CLIENT = Pattern.compile("(" + Names.NAME + ")-(" + NUMBER + ")");
 
     /** A range. */
     public static final ScalarType<RangeRef> RANGE = ScalarType.text(
@@ -47,7 +50,7 @@ public final class TargetText {
             (text, position) -> range(text));
 
     private static final String PINNED_PATTERN =
-            "system\\.(meta|liveness)|" + Names.NAME + "\\." + Names.NAME + "(/[1-9][0-9]*)?";
+            "system\\.(meta|liveness)|" + Names.NAME + "\\." + Names.NAME + "(/" + NUMBER + ")?";
 
     /** A table, one of its ranges, or a range of the control plane, as named within a cluster. */
     public static final ScalarType<RangeRef> PINNED = ScalarType.text(
