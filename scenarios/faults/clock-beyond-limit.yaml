@@ -74,7 +74,7 @@ expect:
   sometimes: [clock_refused, lease_acquired]
   before drifts: { kv.errors: 0, kv.p50: < 10ms }
   overall with max_offset_check=false: { clock_stopped: 0 }
-  within 1s of two with max_offset_check=true: { kv.errors: 0 }
+  after two-again with max_offset_check=true: { kv.errors: 0 }
   as_written:
     always:
       - not linearizable(near) with max_offset_check=false

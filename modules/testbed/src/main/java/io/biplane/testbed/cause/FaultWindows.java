@@ -61,14 +61,22 @@ record FaultWindows(List<FaultWindow> steps) {
         return over + (over - lost.fromNanos()) + FIRST_TIMEOUT_NANOS;
     }
 
-    /** Who stops a service does it by a statement, which names no machine. */
-    Optional<Cause> statement(long stoppedAtNanos) {
+    /**
+     * Who stops a service does it by a statement, which names no machine. Of several, that which
+     * names the virtual cluster.
+     */
+    Optional<Cause> statement(long stoppedAtNanos, String server) {
+        Pattern own = Pattern.compile(
+                "(?i)[\\s'\"]" + Pattern.quote(server.substring(server.indexOf('.') + 1)) + "\\W+"
+                        + STOP_SERVICE.pattern());
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
                         && STOP_SERVICE.matcher(step.label()).find()
                         && step.fromNanos() <= stoppedAtNanos
                         && step.fromNanos() >= stoppedAtNanos - STOPPING_NANOS_MAX)
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .max(Comparator.comparing(
+                                (FaultWindow step) -> own.matcher(step.label()).find())
+                        .thenComparingLong(FaultWindow::fromNanos))
                 .map(FaultWindows::cause);
     }
 

@@ -279,12 +279,13 @@ public final class Reasons {
         return troubles.withoutBackend(load, step.fromNanos(), step.untilNanos())
                 .filter(none ->
                         none.nanosWithin(step.fromNanos(), step.untilNanos()) >= step.nanos() / 2)
-                .map(this::unchecked)
+                .map(none -> unchecked(none, load))
                 .orElseGet(() -> machines.of(step, Kind.SESSION));
     }
 
     /** Whoever was down last left the load balancer without a node. */
-    private List<Cause> unchecked(Trouble without) {
+    private List<Cause> unchecked(Trouble without, String load) {
+        String cluster = SimClusters.nameIn(troubles.facts().addressOf(load));
         long from = without.fromNanos();
         List<Cause> chain = new ArrayList<>(List.of(new Cause(
                 without.kind(),
@@ -294,6 +295,7 @@ public final class Reasons {
                                 ? " on"
                                 : " to " + Troubles.seconds(without.untilNanos())))));
         troubles.nodes().stream()
+                .filter(node -> SimClusters.nameIn(node).equals(cluster))
                 .flatMap(
                         node -> troubles
                                 .condition(node, from - CHECKING_NANOS_MAX, from, Kind.PROCESS_DOWN)

@@ -233,7 +233,7 @@ public final class RunFacts {
      * all to be up until it has checked them.
      */
     List<Trouble> withoutBackend(String load, List<String> nodes) {
-        String address = addresses.getOrDefault(load, "");
+        String address = addressOf(load);
         TreeSet<String> up = new TreeSet<>(nodes);
         up.removeIf(node -> !SimClusters.nameIn(node).equals(SimClusters.nameIn(address)));
         List<Trouble> without = new ArrayList<>();
@@ -277,5 +277,10 @@ public final class RunFacts {
             }
         }
         return last;
+    }
+
+    /** What the clients of a load ask the load balancer for. */
+    String addressOf(String load) {
+        return addresses.getOrDefault(load, "");
     }
 }

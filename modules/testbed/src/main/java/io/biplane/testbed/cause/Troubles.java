@@ -350,6 +350,10 @@ public record Troubles(
      * it, and can do such a thing.
      */
     List<Cause> withStep(Cause cause, String host) {
+        return withStep(cause, host, "");
+    }
+
+    private List<Cause> withStep(Cause cause, String host, String server) {
         long at = cause.atNanos();
         Kind kind = cause.kind() == Kind.PROCESS_DOWN
                 ? facts.endedOver(host, at).orElse(Kind.PROCESS_DOWN)
@@ -357,7 +361,7 @@ public record Troubles(
         List<Cause> chain = new ArrayList<>(List.of(cause));
         subjects(kind).stream()
                 .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
-                                ? timeline().statement(at)
+                                ? timeline().statement(at, server)
                                 : timeline().last(host, at, at, subject))
                         .stream())
                 .findFirst()
@@ -370,7 +374,8 @@ public record Troubles(
     List<Cause> withStep(String called, Trouble found) {
         return withStep(
                 new Cause(found.kind(), found.fromNanos(), called + " " + found.since()),
-                found.host());
+                found.host(),
+                found.server());
     }
 
     /** Of two machines between which something was lost, a step may name either. */

@@ -51,7 +51,8 @@ public final class Availability {
                 .toList();
     }
 
-    private static boolean isUp(SimNode node) {
+    /** Whether a node would take part if it reached a majority. */
+    public static boolean isUp(SimNode node) {
         return node.isReady()
                 && !node.isDraining()
                 && !node.host().cpu().isPaused()

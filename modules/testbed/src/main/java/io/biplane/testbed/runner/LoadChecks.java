@@ -19,6 +19,9 @@ import java.util.List;
 
 /** Checks of one load's whole history; asked at the end of a run, and again for a stored one. */
 public final class LoadChecks {
+    /** What is found in the history of a run without its final reads. */
+    public static final Finding INTERRUPTED = Finding.unknown("the run was interrupted");
+
     private LoadChecks() {}
 
     /**
@@ -90,5 +93,21 @@ public final class LoadChecks {
 
     private static BankWorkload bank(LoadSpec load) {
         return (BankWorkload) Translation.load(load).workload();
+    }
+
+    /**
+     * As {@link #find}, but nothing holds of a load that was never served. Final reads name no
+     * node.
+     */
+    public static Finding ofServed(Check check, LoadSpec load, List<HistoryEvent> history) {
+        Finding found = find(check, load, history);
+        boolean isServed = history.stream()
+                .anyMatch(event -> event.type() == HistoryEvent.Type.OK
+                        && event.load().equals(load.name())
+                        && !event.node().isEmpty());
+        // A checker of one's own may be about what has failed.
+        return found.outcome() == Outcome.HELD && !isServed && check.ownClass().isEmpty()
+                ? Finding.unknown("no operation was acknowledged")
+                : found;
     }
 }

@@ -335,7 +335,7 @@ final class VariantOutcome {
 
     private CheckResult check(Seen seen, Check check, boolean interrupted) {
         Finding finding = interrupted && check.kind().needsLoad()
-                ? new Finding(Outcome.UNKNOWN, "the run was interrupted", OptionalLong.empty())
+                ? LoadChecks.INTERRUPTED
                 : LoadChecks.demanded(check, find(seen, check));
         return new CheckResult(
                 check.label(),
@@ -458,15 +458,6 @@ final class VariantOutcome {
 
     private Finding history(Check check) {
         LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
-        Finding found = LoadChecks.find(check, load, loads.history().events());
-        boolean isServed = loads.load(load.name())
-                        .samples()
-                        .total("", new Samples.Window(0, Long.MAX_VALUE))
-                        .ok()
-                > 0;
-        // A checker of one's own may be about what has failed.
-        return found.outcome() == Outcome.HELD && !isServed && check.ownClass().isEmpty()
-                ? Finding.unknown("no operation was acknowledged")
-                : found;
+        return LoadChecks.ofServed(check, load, loads.history().events());
     }
 }

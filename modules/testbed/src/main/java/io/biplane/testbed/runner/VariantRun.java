@@ -265,7 +265,7 @@ final class VariantRun implements AutoCloseable {
                 loads,
                 timeline,
                 faults,
-                new Samples.Window(warmupNanos(), ended));
+                new Samples.Window(warmupNanos(faults), ended));
         if (!interrupted) {
             stop.attempt(() -> recover(executor, targets));
         }
@@ -328,14 +328,15 @@ final class VariantRun implements AutoCloseable {
     }
 
     /** Until when {@code before} leaves everything out: clients connect, rates rise. */
-    private long warmupNanos() {
+    private long warmupNanos(List<FaultWindow> faults) {
         if (scenario.times().warmupNanos().isPresent() || scenario.loads().isEmpty()) {
             return scenario.times().warmupNanos().orElse(0);
         }
         long connected = loads.allConnectedAtNanos().orElse(scenario.horizonNanos());
+        long first = faults.isEmpty() ? Long.MAX_VALUE : faults.get(0).fromNanos();
         long fullRate = scenario.loads().stream()
                 .map(LoadSpec::arrivals)
-                .filter(arrivals -> arrivals.rampNanos() > 0)
+                .filter(arrivals -> arrivals.rampNanos() > 0 && arrivals.fromNanos() < first)
                 .mapToLong(arrivals -> arrivals.fromNanos() + arrivals.rampNanos())
                 .max()
                 .orElse(0);

@@ -290,14 +290,17 @@ final class VerbExecutor {
         progress.complete();
     }
 
-    /** No step fires any more, so none takes a machine's power or starts a node. */
+    /**
+     * No step fires any more, nor begins one that still waits; so none takes a machine's power or
+     * starts a node.
+     */
     void lastStepHasFired() {
+        isOver = true;
         lasting.judgeAll();
     }
 
-    /** Lets no step begin that still waits, and heals everything; for the end of a run. */
+    /** Heals everything; for the end of a run. */
     void end() {
-        isOver = true;
         lasting.endAll();
         startAll();
     }

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Says of a fault whether the cluster can bear it now, by where the replicas of each range are and
@@ -84,16 +85,22 @@ public final class BudgetGuard {
                 .filter(clocks::isLost)
                 .forEach(node -> unavailable.add(node.name()));
         Set<String> taken = taken(verb, sides, cluster, unavailable);
-        sides.stream()
-                .flatMap(List::stream)
-                .filter(name -> clocks.wouldLose(clusters.node(name), step, atNanos))
+        List<String> named = sides.stream().flatMap(List::stream).toList();
+        List<SimNode> peers = Availability.members(cluster).stream()
+                .filter(node -> !named.contains(node.name()) && !unavailable.contains(node.name()))
+                .toList();
+        named.stream()
+                .filter(name -> clocks.wouldLose(clusters.node(name), peers, step, atNanos))
                 .forEach(taken::add);
         taken.retainAll(
                 Availability.members(cluster).stream().map(SimNode::name).toList());
         if (taken.isEmpty()) {
             return Optional.empty();
         }
-        return tooMany(taken, unavailable)
+        if (!FaultBudget.cutsItsSides(verb)) {
+            taken.addAll(relyingOn(taken, cluster, unavailable));
+        }
+        return tooMany(taken, unavailable, cluster)
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
     }
 
@@ -124,6 +131,18 @@ public final class BudgetGuard {
         return taken;
     }
 
+    /** Nodes that reach a majority only with some others. Where too many are away for any, none. */
+    private static Set<String> relyingOn(Set<String> taken, SimCluster cluster, Set<String> away) {
+        long gone = Stream.concat(taken.stream(), away.stream()).distinct().count();
+        if (2 * gone >= Availability.members(cluster).size()) {
+            return new TreeSet<>();
+        }
+        Set<String> then = Availability.unavailable(
+                cluster, (from, to) -> taken.contains(from) || taken.contains(to));
+        then.removeAll(away);
+        return then;
+    }
+
     private static boolean areApart(String one, String other, List<List<String>> sides) {
         return !one.equals(other)
                 && IntStream.range(0, sides.size())
@@ -132,11 +151,16 @@ public final class BudgetGuard {
                                         .anyMatch(j -> i != j && sides.get(j).contains(other)));
     }
 
-    private Optional<String> tooMany(Set<String> taken, Set<String> unavailable) {
+    private Optional<String> tooMany(
+            Set<String> taken, Set<String> unavailable, SimCluster cluster) {
         Set<String> then = new TreeSet<>(unavailable);
         then.addAll(taken);
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
-        if (then.size() <= most || unavailable.containsAll(taken)) {
+        // Without a majority all are unavailable, and those that are up can still be lost.
+        boolean isNoLoss = unavailable.size() < Availability.members(cluster).size()
+                ? unavailable.containsAll(taken)
+                : taken.stream().map(clusters::node).noneMatch(Availability::isUp);
+        if (then.size() <= most || isNoLoss) {
             return Optional.empty();
         }
         String why = unavailable.isEmpty()

@@ -30,10 +30,19 @@ final class WrongClocks {
         return isBeyond(offNanos(node));
     }
 
-    /** Whether they would with that of a step, which begins at an instant since the run's zero. */
-    boolean wouldLose(SimNode node, TimelineStep step, long atNanos) {
+    /**
+     * Whether they would with that of a step, which begins at an instant since the run's zero.
+     *
+     * @param peers that the node hears and the step leaves alone; it ends when half of them
+     *     disagree
+     */
+    boolean wouldLose(SimNode node, List<SimNode> peers, TimelineStep step, long atNanos) {
         long moreNanos = moreNanos(step, atNanos);
-        return moreNanos != 0 && isBeyond(offNanos(node) + moreNanos);
+        long thenNanos = offNanos(node) + moreNanos;
+        long apart = peers.stream()
+                .filter(peer -> isBeyond(thenNanos - offNanos(peer)))
+                .count();
+        return moreNanos != 0 && (isBeyond(thenNanos) || apart > 0 && 2 * apart >= peers.size());
     }
 
     /** A step begins on a machine. */

@@ -87,8 +87,11 @@ public final class LoadMeasures {
             case P999 -> some(timed, total.response().p999Nanos());
             case MAX -> some(timed, total.response().maxNanos());
             case SERVICE_P99 -> some(total.service().count(), total.service().p99Nanos());
-            case UNAVAILABLE ->
-                some(ended, samples.longestGap(total.operation(), window).nanos());
+            case UNAVAILABLE -> {
+                // Clients of a closed load that wait all the time begin nothing.
+                long gapNanos = samples.longestGap(total.operation(), window).nanos();
+                yield some(ended + gapNanos, gapNanos);
+            }
             case AVAILABILITY -> some(ended, ended == 0 ? 0 : 100.0 * total.ok() / ended);
         };
     }

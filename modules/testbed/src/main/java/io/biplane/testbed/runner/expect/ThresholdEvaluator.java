@@ -114,6 +114,11 @@ public final class ThresholdEvaluator {
                                 Measure.text(threshold.metric().unit(), value.getAsDouble()),
                                 Measure.text(threshold.metric().unit(), base.getAsDouble()))
                         + passedOver(threshold);
+            } else if (base.isPresent() && value.getAsDouble() > 0) {
+                // More than any multiple of nothing.
+                outcome = held(times.comparison().holds(Double.POSITIVE_INFINITY, times.factor()));
+                measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
+                        + ", was 0 before";
             } else {
                 measured = "nothing to compare with before the first step";
             }

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.measure.Samples;
@@ -117,17 +118,26 @@ final class Windows {
                                         step -> step.verb().facts().course() == Course.STATEMENT));
     }
 
-    /** A step that fires as another one ends, and is no fault, may be what has ended it. */
+    /**
+     * A step that fires as another one ends may be what has ended it, unless it is a fault or waits
+     * for that.
+     */
     private long nextAfter(FaultWindow fault) {
         long end = endOf(fault);
         return faults.stream()
                 .filter(next -> next.fromNanos() > end
                         || next.fromNanos() == end
                                 && end > fault.fromNanos()
-                                && next.action().isFault())
+                                && (next.action().isFault() || waitsFor(next, fault)))
                 .mapToLong(FaultWindow::fromNanos)
                 .min()
                 .orElse(endNanos);
+    }
+
+    private boolean waitsFor(FaultWindow next, FaultWindow fault) {
+        return scenario.steps(next.step()).stream()
+                .anyMatch(step -> step.trigger() instanceof StepTrigger.After after
+                        && faultsOf(after.stepId()).contains(fault));
     }
 
     private long lastEnd() {

@@ -119,7 +119,9 @@ public record FailureClass(Kind kind, String name, String witness)
                 : ((Bound.TimesBefore) bound).factor();
         boolean isAvailability = result.threshold().metric() instanceof Metric.OfLoad ofLoad
                 && ofLoad.metric() == LoadMetric.AVAILABILITY;
-        return !isAvailability && result.value().orElse(limit) < limit;
+        boolean isUpper = bound.comparison() == Bound.Comparison.LESS
+                || bound.comparison() == Bound.Comparison.AT_MOST;
+        return !isAvailability && !isUpper && result.value().orElse(limit) < limit;
     }
 
     private static FailureClass of(CheckResult check) {
