@@ -11,7 +11,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -73,6 +75,13 @@ public final class Session {
                 () -> engine,
                 new Timings(clock, () -> 100));
         return BiplaneCommand.execute(process, arguments);
+    }
+
+    /** Words that begin with {@code ./} are paths in a folder. */
+    public int runIn(Path folder, String command) {
+        return run(Arrays.stream(command.split(" "))
+                .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word)
+                .toArray(String[]::new));
     }
 
     public String out() {

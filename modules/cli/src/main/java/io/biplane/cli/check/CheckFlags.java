@@ -174,6 +174,33 @@ public final class CheckFlags {
         return !models.isEmpty();
     }
 
+    /**
+     * For a run's folder without models, which its scenario judges.
+     *
+     * @throws BadFlag if a flag is given that is about models
+     */
+    public void refuseForRun() {
+        List<String> named = new ArrayList<>();
+        given().forEach((parameter, isGiven) -> {
+            if (isGiven) {
+                named.add(parameter.flag());
+            }
+        });
+        load.ifPresent(any -> named.add("--load"));
+        drawing.ifPresent(any -> named.add("--draw"));
+        format.ifPresent(any -> named.add("--input-format"));
+        only.stream().findAny().ifPresent(any -> named.add("--only"));
+        if (!named.isEmpty()) {
+            throw new BadFlag(named.get(0)
+                    + " goes with --model; without it a run's folder is judged by its scenario");
+        }
+    }
+
+    /** Whether durations are bounded, of which the order of events says nothing. */
+    boolean needsTimes() {
+        return longestGap.isPresent() || !budgets.isEmpty();
+    }
+
     /** Whether verdicts are printed as JSON. */
     public boolean isJson() {
         return json || output.isJson();
@@ -216,6 +243,15 @@ public final class CheckFlags {
             named.add(Checkers.named(plain).orElseThrow());
         }
         checkParameters(named.stream().map(Checkers.Named::checker).toList());
+        boolean isLevelOpen = named.stream()
+                .anyMatch(one -> one.checker().takes().contains(Parameter.LEVEL)
+                        && one.level()
+                                .map(own -> level.flatMap(Level::parse).equals(Optional.of(own)))
+                                .orElse(true));
+        if (level.isPresent() && !isLevelOpen) {
+            throw new BadFlag(
+                    "--level means nothing where each model names another; leave one out");
+        }
         return named;
     }
 

@@ -119,8 +119,11 @@ public final class CheckLines {
     }
 
     private ExitCode told(Path source, List<Found> all) throws IOException {
-        ExitCode code = ExitCode.worst(
-                all.stream().map(found -> HistoryCheck.code(found.outcome)).toList());
+        ExitCode code = all.isEmpty()
+                ? ExitCode.INCONCLUSIVE
+                : ExitCode.worst(all.stream()
+                        .map(found -> HistoryCheck.code(found.outcome))
+                        .toList());
         String words = String.join("; ", all.stream().map(Found::words).toList());
         if (isJson) {
             json(source, code, words, all.stream().map(Found::json).toList());
@@ -130,7 +133,7 @@ public final class CheckLines {
                 .map(Found::outcome)
                 .filter(one -> HistoryCheck.code(one) == code)
                 .findFirst()
-                .orElse(Outcome.HELD);
+                .orElse(Outcome.UNKNOWN);
         line(style.sign(worst), source, words.isEmpty() ? "nothing was to be checked" : words);
         return code;
     }

@@ -3,6 +3,8 @@ package io.biplane.cli.check;
 import io.biplane.checker.history.Event;
 import io.biplane.checker.history.HistoryFormatException;
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.suite.Format;
+import io.biplane.scenario.language.schema.Suggestion;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Reads a history from a file or a stream, one line at a time. */
 public final class HistoryInput {
@@ -56,7 +61,50 @@ public final class HistoryInput {
         InputStream bytes = isStandardInput ? standardInput : Files.newInputStream(source);
         // A decoder of its own says what is no text instead of replacing it.
         try (Reader reader = new InputStreamReader(bytes, StandardCharsets.UTF_8.newDecoder())) {
-            return flags.format(source).read(reader, selection::has, flags.maxOffsetNanos());
+            Seen seen = new Seen(selection);
+            List<Operation> history =
+                    flags.format(source).read(reader, seen, flags.maxOffsetNanos());
+            seen.check(
+                    flags.needsTimes() && flags.format(source) == Format.EDN && !history.isEmpty());
+            return history;
+        }
+    }
+
+    /** Selects events, and notes what would let a history pass for want of something. */
+    private static final class Seen implements Predicate<Event> {
+        private final Selection selection;
+        private final Set<String> names = new TreeSet<>();
+        private final Set<String> loads = new TreeSet<>();
+        private boolean hasTimes;
+
+        Seen(Selection selection) {
+            this.selection = selection;
+        }
+
+        @Override
+        public boolean test(Event event) {
+            names.add(event.f());
+            loads.add(event.context().load());
+            hasTimes |= event.atNanos() != event.index();
+            return selection.has(event);
+        }
+
+        void check(boolean needsTimes) {
+            selection.load().ifPresent(load -> require("--load", load, loads));
+            selection.names().forEach(name -> require("--only", name, names));
+            if (needsTimes && !hasTimes) {
+                throw new BadFlag(
+                        "--budget and --longest-gap need the events' :time, and the history has their order alone");
+            }
+        }
+
+        private static void require(String flag, String name, Set<String> seen) {
+            if (!seen.contains(name)) {
+                List<String> known = seen.stream().filter(one -> !one.isEmpty()).toList();
+                throw new BadFlag(
+                        flag + ": the history has no '" + name + "'" + Suggestion.hint(name, known)
+                                + (known.isEmpty() ? "" : "; it has " + String.join(", ", known)));
+            }
         }
     }
 }

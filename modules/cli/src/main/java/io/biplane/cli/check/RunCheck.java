@@ -5,6 +5,7 @@ import io.biplane.checker.history.HistoryFormatException;
 import io.biplane.checker.history.HistoryReader;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
+import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunDirectory;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
@@ -36,13 +37,17 @@ public final class RunCheck {
     /** By variant. */
     public static List<Findings> of(Path source) throws IOException, InvalidScenario {
         List<Findings> all = new ArrayList<>();
-        for (Scenario scenario : RunDirectory.variants(source)) {
-            all.add(ofVariant(source, scenario));
+        List<Scenario> variants = RunDirectory.variants(source);
+        boolean isInterrupted =
+                ReplayLine.read(source).filter(ReplayLine::isInterrupted).isPresent();
+        for (Scenario scenario : variants) {
+            all.add(ofVariant(source, scenario, isInterrupted));
         }
         return all;
     }
 
-    private static Findings ofVariant(Path source, Scenario scenario) throws IOException {
+    private static Findings ofVariant(Path source, Scenario scenario, boolean isInterrupted)
+            throws IOException {
         String label = scenario.variant().label();
         Path folder = RunDirectory.filesOf(source, scenario);
         List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY)).stream()
@@ -52,8 +57,10 @@ public final class RunCheck {
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
             if (load.isPresent()) {
-                var finding =
-                        LoadChecks.demanded(check, LoadChecks.find(check, load.get(), history));
+                var finding = isInterrupted
+                        ? LoadChecks.INTERRUPTED
+                        : LoadChecks.demanded(
+                                check, LoadChecks.ofServed(check, load.get(), history));
                 all.add(new Finding(check.label(), finding.outcome(), finding.detail()));
             }
         }

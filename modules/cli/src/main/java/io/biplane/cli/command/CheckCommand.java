@@ -18,6 +18,7 @@ import io.biplane.cli.check.VerdictText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.flags.Problems;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.report.console.Style;
@@ -74,7 +75,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InvalidScenario {
+    public Integer call() {
         if (flags.asksForList()) {
             environment.out().print(ModelList.text());
             return ExitCode.OK.number();
@@ -90,6 +91,8 @@ final class CheckCommand implements Callable<Integer> {
             flags.settings(Format.JSONL);
             if (flags.namesModels()) {
                 flags.checkers(List.of());
+            } else if (targets.stream().anyMatch(Files::isDirectory)) {
+                flags.refuseForRun();
             }
             HistoryCheck check =
                     new HistoryCheck(environment, flags, flags.drawing().map(Drawings::new));
@@ -101,6 +104,10 @@ final class CheckCommand implements Callable<Integer> {
             return check(targets.get(0), check).number();
         } catch (BadFlag bad) {
             throw CommandFailure.usage(bad.getMessage());
+        } catch (InvalidScenario invalid) {
+            return Problems.refuse(invalid, environment, consoleFlags).number();
+        } catch (IOException failed) {
+            throw CommandFailure.of("cannot read or draw", failed);
         }
     }
 
@@ -173,7 +180,7 @@ final class CheckCommand implements Callable<Integer> {
                 print("    the scenario asks for no check of a history");
             }
         }
-        return ExitCode.worst(codes);
+        return codes.isEmpty() ? ExitCode.INCONCLUSIVE : ExitCode.worst(codes);
     }
 
     /** One line. */

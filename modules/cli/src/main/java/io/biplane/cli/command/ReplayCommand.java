@@ -136,7 +136,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         // Before the replay becomes the store's latest.
         Checkpoints recorded = checkpoints();
-        ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
+        ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags, true);
         try {
             RunResult result = runner.run(past.file(), past.line().overrides());
             return compare(
@@ -156,7 +156,7 @@ final class ReplayCommand implements Callable<Integer> {
         if (inspectFlags.isWanted()) {
             return inspect(file, scenarioFlags.again());
         }
-        ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
+        ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags, true);
         return ExitCode.of(runner.run(file, scenarioFlags.again()));
     }
 

@@ -89,8 +89,13 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int sweep(List<ScenarioFile> scenarios, SeedList many) {
-        SweepRunner runner =
-                new SweepRunner(environment, runFlags, consoleFlags, many, scenarioFlags.again());
+        SweepRunner runner = new SweepRunner(
+                environment,
+                runFlags,
+                consoleFlags,
+                many,
+                scenarioFlags.again(),
+                scenarios.size() == 1);
         List<ExitCode> codes = new ArrayList<>();
         for (ScenarioFile scenario : scenarios) {
             try {
@@ -106,7 +111,8 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int runOnce(List<ScenarioFile> scenarios) {
-        ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags);
+        ScenarioRunner runner =
+                new ScenarioRunner(environment, runFlags, consoleFlags, scenarios.size() == 1);
         List<ExitCode> codes = new ArrayList<>();
         for (ScenarioFile scenario : scenarios) {
             codes.add(ExitCode.of(runner.run(scenario, scenarioFlags.again())));

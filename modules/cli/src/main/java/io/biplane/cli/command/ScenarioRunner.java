@@ -50,9 +50,20 @@ final class ScenarioRunner {
     private final RunFlags flags;
     private final ConsoleFlags consoleFlags;
     private final Style style;
+    private final boolean isAlone;
     private final Checkpoints checkpoints = new Checkpoints();
 
-    ScenarioRunner(CliEnvironment environment, RunFlags flags, ConsoleFlags consoleFlags) {
+    /**
+     * A runner.
+     *
+     * @param isAlone whether the command runs one file alone
+     */
+    ScenarioRunner(
+            CliEnvironment environment,
+            RunFlags flags,
+            ConsoleFlags consoleFlags,
+            boolean isAlone) {
+        this.isAlone = isAlone;
         this.environment = environment;
         this.flags = flags;
         this.consoleFlags = consoleFlags;
@@ -220,14 +231,11 @@ final class ScenarioRunner {
         }
     }
 
-    /** The report by its stable name, {@code store/latest/report.html}, if it was written. */
-    private static Optional<String> report(RunFolder folder) {
-        Path latest = folder.root().resolve("latest").resolve(REPORT);
-        Path own = folder.path().resolve(REPORT);
-        if (!Files.isRegularFile(own)) {
-            return Optional.empty();
-        }
-        return Optional.of((Files.isRegularFile(latest) ? latest : own).toString());
+    /** The report, if it was written. */
+    private Optional<String> report(RunFolder folder) {
+        return Optional.of(folder.told(REPORT, isAlone))
+                .filter(Files::isRegularFile)
+                .map(Path::toString);
     }
 
     private static String read(Path file) {

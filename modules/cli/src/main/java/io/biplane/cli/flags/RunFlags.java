@@ -100,7 +100,7 @@ public final class RunFlags {
     }
 
     public boolean hasJsonRows() {
-        return displayFormat.equals("incremental-json");
+        return displayFormat.equalsIgnoreCase("incremental-json");
     }
 
     public long displayEveryNanos() {

@@ -273,6 +273,10 @@ public final class ScenarioFlags {
             return text;
         }
         ScenarioFile plain = source.with(others);
+        if (!plain.hasFixedNodes()) {
+            throw CommandFailure.usage("--concurrency " + text + ": the nodes of " + plain.file()
+                    + " are drawn or compared; give a number of clients, or --nodes");
+        }
         int perNode = Integer.parseInt(text.substring(0, text.length() - 1));
         int nodeCount = plain.scenarios(plain.seed()).get(0).clusters().stream()
                 .mapToInt(cluster -> cluster.founders().size())

@@ -38,18 +38,22 @@ public final class SweepRunner {
     private final List<String> again;
     private final Style style;
     private final boolean isAnnotating;
+    private final boolean isAlone;
 
     /**
      * A runner for some seeds.
      *
      * @param again flags that change the scenario, for the replay command, seed apart
+     * @param isAlone whether the command runs one file alone
      */
     public SweepRunner(
             CliEnvironment environment,
             RunFlags flags,
             ConsoleFlags consoleFlags,
             SeedList seeds,
-            List<String> again) {
+            List<String> again,
+            boolean isAlone) {
+        this.isAlone = isAlone;
         this.environment = environment;
         this.flags = flags;
         this.seeds = seeds;
@@ -153,9 +157,7 @@ public final class SweepRunner {
             return;
         }
         console.summary(sweep, flags.isFull());
-        Path latest = folder.root().resolve("latest").resolve(SweepFiles.PAGE);
-        Path own = folder.path().resolve(SweepFiles.PAGE);
-        Path report = Files.isRegularFile(latest) ? latest : own;
+        Path report = folder.told(SweepFiles.PAGE, isAlone);
         console.end(sweep, Optional.of(report.toString()), wallNanos);
         if (isAnnotating) {
             CodeHost.tell(Annotations.of(sweep), environment, console::line);

@@ -78,7 +78,8 @@ public record ReplayLine(
     public RunRequest asFarAsRecorded(RunRequest request, int variant) {
         return variant < untilNanos.size()
                 ? request.inspecting(new Inspection(
-                        Long.MAX_VALUE, untilNanos.get(variant), (at, number, event) -> {}))
+                                Long.MAX_VALUE, untilNanos.get(variant), (at, number, event) -> {}))
+                        .following(request.following())
                 : request;
     }
 

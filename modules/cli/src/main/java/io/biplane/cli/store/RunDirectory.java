@@ -61,7 +61,11 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
             throw CommandFailure.of("cannot read the run in " + folder, unreadable);
         }
         RunDirectory past = read(folder);
-        return past.file().scenarios(past.line().seed());
+        List<Scenario> all = past.file().scenarios(past.line().seed());
+        // Those behind an interruption have not begun.
+        return past.line().isInterrupted()
+                ? all.stream().limit(past.line().untilNanos().size()).toList()
+                : all;
     }
 
     /** A test ends with the first variant in which it throws. */

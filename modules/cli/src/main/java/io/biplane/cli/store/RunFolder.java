@@ -63,11 +63,25 @@ public record RunFolder(Path root, Path path) {
         Path target = root.relativize(path);
         Path link = root.resolve(name);
         try {
-            Files.deleteIfExists(link);
+            // What is no link is somebody else's, and stays.
+            if (Files.isSymbolicLink(link)) {
+                Files.deleteIfExists(link);
+            }
             Files.createSymbolicLink(link, target);
         } catch (UnsupportedOperationException | java.nio.file.FileSystemException noLinks) {
             Files.writeString(root.resolve(name + ".txt"), target + "\n", StandardCharsets.UTF_8);
         }
+    }
+
+    /**
+     * A file of the folder by the name to tell people: {@code store/latest/report.html} where that
+     * leads here.
+     *
+     * @param isAlone whether the command makes no other folder
+     */
+    public Path told(String name, boolean isAlone) {
+        Path latest = root.resolve("latest");
+        return (isAlone && Files.isSymbolicLink(latest) ? latest : path).resolve(name);
     }
 
     /** Writes a file of the folder. */

@@ -5,6 +5,7 @@ import io.biplane.report.past.StorePage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -46,6 +47,12 @@ final class StoreIndex {
      * @param writer who writes, unlike any other: part of the name of the half-written page
      */
     static void write(Path root, String writer) throws IOException {
+        Path page = root.resolve(NAME);
+        if (Files.exists(page)
+                && !Files.readString(page, StandardCharsets.ISO_8859_1)
+                        .contains("<title>" + StorePage.TITLE)) {
+            throw new FileAlreadyExistsException(page.toString(), null, "it is not Biplane's");
+        }
         List<Path> runs = new ArrayList<>();
         for (Path scenario : folders(root)) {
             folders(scenario).stream()
@@ -65,7 +72,7 @@ final class StoreIndex {
         }
         Path fresh = root.resolve(NAME + "." + writer);
         Files.writeString(fresh, StorePage.render(rows, older), StandardCharsets.UTF_8);
-        Files.move(fresh, root.resolve(NAME), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(fresh, page, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Real ones only: the links to the latest run are none of their own. */

@@ -384,7 +384,7 @@ final class SwarmRunner {
         SwarmFiles.write(swarm, verdict, missed, folder.path());
         folder.log(environment.now().get(), verdict + ", " + speed);
         folder.complete(environment.now().get());
-        Path page = folder.root().resolve("latest").resolve(SwarmFiles.PAGE);
+        Path page = folder.told(SwarmFiles.PAGE, true);
         console.end(verdict, swarm, Optional.of(page.toString()), speed);
         if (consoleFlags.isAnnotating()) {
             CodeHost.tell(Annotations.of(swarm), environment, console::line);

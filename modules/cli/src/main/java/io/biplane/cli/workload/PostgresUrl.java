@@ -18,11 +18,14 @@ import java.util.TreeMap;
 record PostgresUrl(
         String host, int port, String user, String password, Map<String, String> settings) {
     private static final int PORT_DEFAULT = 5432;
+    private static final int PORT_MAX = 65_535;
 
     static PostgresUrl parse(String text) {
         try {
             URI uri = new URI(text);
-            if (uri.getHost() == null || !text.matches("postgres(ql)?://.*")) {
+            if (uri.getHost() == null
+                    || uri.getPort() > PORT_MAX
+                    || !text.matches("postgres(ql)?://.*")) {
                 throw wrong(text);
             }
             String[] person =

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /** The commands that explain a run say nothing untrue of it, and overlook no flag. */
 class MisleadingAnswersTest {
@@ -32,12 +31,9 @@ class MisleadingAnswersTest {
 
     private Session session = new Session();
 
-    /** Words that begin with {@code ./} are paths in the test's folder. */
     private int run(String command) {
         session = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
-        return session.run(Arrays.stream(command.split(" "))
-                .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word)
-                .toArray(String[]::new));
+        return session.runIn(folder, command);
     }
 
     private void write(String name, String text) throws Exception {

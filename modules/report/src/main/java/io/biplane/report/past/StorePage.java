@@ -11,6 +11,8 @@ import java.util.Locale;
  * server or none.
  */
 public final class StorePage {
+    /** By which the page is known. */
+    public static final String TITLE = "Biplane runs";
     /**
      * Newer ones first; a page of all that a build server ever ran would take long to open. Our
      * choice.
@@ -44,7 +46,7 @@ public final class StorePage {
      */
     public static String render(List<Row> rows, int older) {
         StringBuilder html = new StringBuilder(16_384);
-        html.append(PageStyle.begin("Biplane runs", "Runs", STYLE));
+        html.append(PageStyle.begin(TITLE, "Runs", STYLE));
         html.append("<table><tr><th>scenario</th><th>verdict</th>");
         html.append("<th>seed</th><th>made (UTC)</th></tr>\n");
         for (Row row : rows) {

@@ -1,0 +1,128 @@
+package io.biplane.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.cli.Session;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Nothing passes because a flag was overlooked or nothing was looked at, and a store takes no file
+ * of its user's.
+ */
+class GreenForNothingTest {
+    private static final String LOAD = """
+            scenario: load
+            clusters: { e: { nodes: 1, replication: 1, storage: heap } }
+            load: { kv: { workload: kv, clients: 2, rate: 20/s } }
+            horizon: 1s
+            """;
+    private static final String CHECKED = LOAD + "expect: { always: linearizable(kv) }\n";
+
+    @TempDir
+    private Path folder;
+
+    private Session session;
+
+    private int run(String command) {
+        session = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+        return session.runIn(folder, command);
+    }
+
+    private void write(String name, String text) throws Exception {
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    @BeforeEach
+    void files() throws Exception {
+        write("a.yaml", CHECKED);
+        write("h.edn", """
+                {:process 0 :type :invoke :f :read}
+                {:process 0 :type :ok :f :read :value 1}
+                """);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            check ./ --budget p99<1ns                      | --budget goes with --model
+            check ./ --load kv                             | --load goes with --model
+            check ./h.edn -m register --only raed          | has no 'raed' (did you mean 'read'?)
+            check ./h.edn -m register --load kv            | --load: the history has no 'kv'
+            check ./h.edn -m latency --budget max<1us      | need the events' :time
+            check ./h.edn -m register --draw ./a.yaml      | cannot read or draw
+            check ./h.edn -m list-append:read-committed --level serializable | --level means nothing
+            run ./a.yaml --set nodes=1..3 --concurrency 2n | are drawn or compared
+            workload init pgbench --url postgres://h:99999 | is no URL
+            """)
+    void wrong_usage_is_told(String command, String words) {
+        assertThat(run(command)).as(session.err()).isEqualTo(2);
+        assertThat(session.err()).contains(words);
+    }
+
+    @Test
+    void a_run_with_nothing_to_check_is_not_valid() throws Exception {
+        write("a.yaml", LOAD);
+        run("run ./a.yaml");
+
+        assertThat(run("check ./store/latest")).isEqualTo(3);
+        assertThat(run("check ./store/latest ./store/latest")).isEqualTo(3);
+
+        write("store/latest/scenario.yaml", LOAD + "nonsense: 1\n");
+        assertThat(run("check ./store/latest")).isEqualTo(4);
+    }
+
+    @Test
+    void nor_is_one_that_was_never_served() throws Exception {
+        write("a.yaml", CHECKED.replace("rate: 20/s", "rate: 20/s, timeout: 1us"));
+        run("run ./a.yaml");
+
+        assertThat(run("check ./store/latest")).isEqualTo(3);
+        assertThat(session.out()).contains("no operation was acknowledged");
+    }
+
+    @Test
+    void an_interrupted_run_is_undecided_and_explained_as_far_as_it_came() throws Exception {
+        write("a.yaml", CHECKED + "compare: { load.kv.clients: [2, 3] }\n");
+        run("run ./a.yaml");
+        Path line = folder.resolve("store/latest/replay.txt");
+        Files.writeString(
+                line, Files.readString(line).replaceAll(",[0-9a-f]+\n", " until=900000000000\n"));
+        Files.delete(folder.resolve("store/latest/clients=3/history.jsonl"));
+
+        assertThat(run("check ./store/latest")).as(session.err()).isEqualTo(3);
+        assertThat(session.out()).contains("the run was interrupted");
+
+        run("explain ./store/latest --op 1");
+        assertThat(session.out() + session.err()).contains("took").doesNotContain("No operation");
+    }
+
+    @Test
+    void each_of_several_files_has_its_own_report() throws Exception {
+        write("b.yaml", LOAD);
+
+        run("run ./a.yaml ./b.yaml");
+
+        assertThat(session.out())
+                .containsPattern("report  .*/a/.*/report.html")
+                .doesNotContain("latest");
+    }
+
+    @Test
+    void a_store_leaves_other_files_alone() throws Exception {
+        write("index.html", "mine");
+        write("latest", "mine");
+
+        assertThat(run("run ./a.yaml --out ./")).isZero();
+
+        assertThat(folder.resolve("index.html")).hasContent("mine");
+        assertThat(folder.resolve("latest")).hasContent("mine");
+        assertThat(session.out()).containsPattern("report  .*/a/.*/report.html");
+    }
+}
