@@ -37,6 +37,7 @@ expect:
   during crash with version=24.1: { kv.unavailable: < 7.2s }
   overall with version=25.2: { kv.unavailable: at least 2s, epoch_bumped: 0 }
   during crash with version=25.2: { kv.unavailable: < 6.7s }
-  within 5s of crash: { kv.errors: 0, kv.p99: < 2x before }
+  within 5s of crash: { kv.errors: 0, kv.p95: < 2x before }
   as_written:
     before: { kv.p99: < 20ms }
+    within 5s of crash: { kv.p99: < 2x before }

@@ -45,6 +45,7 @@ expect:
   sometimes: [lease_transferred, leader_changed]
   before far: { kv.errors: 0 }
   during cut with version=25.2: { kv.unavailable: < 12s }
-  within 10s of cut: { kv.errors: 0, kv.p99: < 2x before }
+  within 10s of cut: { kv.errors: 0, kv.p95: < 2x before }
   as_written:
     overall with version=24.1: { kv.unavailable: at least 18s }
+    within 10s of cut: { kv.p99: < 2x before }

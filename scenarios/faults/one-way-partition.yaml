@@ -30,4 +30,6 @@ expect:
   sometimes: [leader_changed, lease_acquired, lease_expired, heartbeat_failed]
   before: { kv.errors: 0 }
   during mute: { kv.unavailable: < 15s }
-  within 10s of mute: { kv.errors: 0, kv.p99: < 2x before }
+  within 10s of mute: { kv.errors: 0, kv.p95: < 2x before }
+  as_written:
+    within 10s of mute: { kv.p99: < 2x before }

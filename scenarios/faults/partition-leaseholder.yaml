@@ -32,4 +32,6 @@ expect:
   sometimes: [leader_changed, lease_acquired, lease_expired, heartbeat_failed]
   before: { kv.errors: 0 }
   during cut: { kv.unavailable: < 15s }
-  within 10s of cut: { kv.errors: 0, kv.p99: < 2x before }
+  within 10s of cut: { kv.errors: 0, kv.p95: < 2x before }
+  as_written:
+    within 10s of cut: { kv.p99: < 2x before }

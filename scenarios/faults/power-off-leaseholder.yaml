@@ -40,4 +40,6 @@ expect:
   during outage: { kv.unavailable: < 11s }
   after outage: { kv.unavailable: < 20s }
   # Once the nodes are up, the leases of their last lives have to go, 5 s; then clients catch up with 8 s of operations, in 7 s.
-  within 15s of blackout: { kv.errors: 0, kv.p99: < 2x before }
+  within 15s of blackout: { kv.errors: 0, kv.p95: < 2x before }
+  as_written:
+    within 15s of blackout: { kv.p99: < 2x before }
