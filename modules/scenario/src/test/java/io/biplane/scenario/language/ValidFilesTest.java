@@ -70,6 +70,25 @@ final class ValidFilesTest {
     }
 
     @Test
+    void the_copy_of_a_file_that_compares_how_often_has_the_firings_of_each_variant()
+            throws Exception {
+        ScenarioFile file = file("""
+                timeline: [{every: 9s, between: [5s, 40s], id: p, pause: n1, for: 1s..2s}]
+                compare: {timeline.p.every: [5s..7s, 20s]}
+                """);
+        ScenarioFile copy = ScenarioFile.parse("copy.yaml", file.expanded(3), Overrides.NONE);
+
+        assertThat(firings(copy)).isEqualTo(firings(file)).hasSizeGreaterThan(6);
+    }
+
+    private static List<String> firings(ScenarioFile file) throws InvalidScenario {
+        return file.scenarios(3).stream()
+                .flatMap(one -> one.timeline().stream())
+                .map(step -> step.id() + step.trigger() + step.forNanos())
+                .toList();
+    }
+
+    @Test
     void omit_takes_an_id_before_a_verb() throws Exception {
         Scenario scenario = file("""
                 timeline: [{at: 5s, id: kill, kill: n1}, {at: 20s, id: second, kill: n2}]

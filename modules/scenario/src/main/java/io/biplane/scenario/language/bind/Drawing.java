@@ -1,6 +1,7 @@
 package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.grammar.Forks;
+import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -61,7 +62,9 @@ final class Drawing {
         for (Tree step : StepIds.assign(steps.items())) {
             boolean repeats = step instanceof Tree.Mapping mapping
                     && mapping.get(StepKeys.EVERY.name()).isPresent();
-            if (repeats) {
+            if (repeats && hasComparedTimes(step, tree)) {
+                drawn.add(step);
+            } else if (repeats) {
                 drawn.addAll(firings((Tree.Mapping) step));
             } else {
                 drawn.add(drawStep(step, StepIds.written(step).orElse("")));
@@ -70,6 +73,14 @@ final class Drawing {
         Tree rest = ScenarioKeys.SCENARIO.draw(Overlay.without(tree, TIMELINE), "", context);
         return Overlay.set(rest, TIMELINE, new Tree.Sequence(drawn, steps.position()))
                 .orElseThrow();
+    }
+
+    /** Such a step has other firings in each variant, and cannot be written out for all. */
+    private static boolean hasComparedTimes(Tree step, Tree file) {
+        String id = StepIds.written(step).orElse("");
+        return file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
+                .map(key -> KeyPath.parse(key).keys())
+                .anyMatch(keys -> keys.equals(List.of(TIMELINE, id, StepKeys.EVERY.name())));
     }
 
     private Tree drawStep(Tree step, String id) {
