@@ -188,6 +188,10 @@ final class LeaseReasons {
 
     private List<Cause> lost(LeaseGap gap) {
         String holder = gap.holder();
+        Optional<String> target = troubles.facts().handedTo(holder, gap.fromNanos());
+        if (target.isPresent()) {
+            return handedOver(gap, target.get());
+        }
         Optional<Trouble> down = down(holder, gap.fromNanos());
         if (down.isPresent()) {
             return troubles.withStep(
@@ -206,6 +210,27 @@ final class LeaseReasons {
             default -> holder + "'s lease ran out" + at;
         };
         return lapsed(gap, what);
+    }
+
+    /** Nobody serves until the target hears of its lease, or that has run out. */
+    private List<Cause> handedOver(LeaseGap gap, String target) {
+        long at = gap.fromNanos();
+        String what =
+                gap.holder() + " handed its lease to " + target + " at " + Troubles.seconds(at);
+        Cause handed = new Cause(Kind.LEASE, at, what);
+        Optional<Trouble> found =
+                down(target, at).or(() -> troubles.hindrance(target, at, at + RENEWAL_NANOS));
+        if (found.isPresent()) {
+            return Chains.inTurn(List.of(handed), troubles.withStep(target, found.get()));
+        }
+        return troubles.losses(target, at, at + RENEWAL_NANOS).stream()
+                .filter(lost -> troubles.isCutAt(lost, at + RENEWAL_NANOS))
+                .findFirst()
+                .map(lost -> troubles.withStep(
+                        new Cause(Kind.NETWORK, lost.fromNanos(), what + ", which was cut off"),
+                        target,
+                        lost))
+                .orElse(List.of(handed));
     }
 
     /** What lasts until a lease ends, and is enough to end it, comes before what does not. */

@@ -45,6 +45,8 @@ public final class RunFacts {
     private final Map<String, Kind> endings = new TreeMap<>();
     /** The same of those that have, by machine and instant. */
     private final Map<String, Kind> ended = new TreeMap<>();
+    /** To whom a lease went, by the machine that had it and the instant. */
+    private final Map<String, String> handOvers = new TreeMap<>();
 
     /**
      * Nothing was told yet.
@@ -71,6 +73,8 @@ public final class RunFacts {
             miss(atNanos, host, stopped.name(), Kind.SERVICE, "ran no SQL server of ");
         } else if (change instanceof SqlServerChange.TenantStarted started) {
             end(atNanos, host + " server " + started.name() + " ");
+        } else if (change instanceof KvServerChange.LeaseTransferred lease) {
+            handOvers.put(host + " " + atNanos, SimClusters.beside(host, lease.to()));
         } else if (change instanceof KvServerChange.EpochBumped bumped) {
             told.add(new Told(atNanos, host, bumped));
         } else if (change instanceof TestbedChange.BackendMarked marked) {
@@ -187,6 +191,11 @@ public final class RunFacts {
     /** Over what a machine's process ended itself at an instant, if it did: its clock or disk. */
     Optional<Kind> endedOver(String host, long atNanos) {
         return Optional.ofNullable(ended.get(host + " " + atNanos));
+    }
+
+    /** To which node a machine handed a lease at an instant, if it did. */
+    Optional<String> handedTo(String host, long atNanos) {
+        return Optional.ofNullable(handOvers.get(host + " " + atNanos));
     }
 
     /** What was wrong with a machine's processes at some time of a stretch. */
