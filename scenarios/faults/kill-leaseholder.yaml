@@ -33,7 +33,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired, lease_expired, leader_changed, session_moved]
   before: { kv.errors: 0 }
-  overall with version=24.1: { kv.unavailable: at least 3s, epoch_bumped: at least 1 }
+  overall with version=24.1: { epoch_bumped: at least 1 }
   during crash with version=24.1: { kv.unavailable: < 7.2s }
   overall with version=25.2: { kv.unavailable: at least 2s, epoch_bumped: 0 }
   during crash with version=25.2: { kv.unavailable: < 6.7s }
@@ -41,3 +41,4 @@ expect:
   as_written:
     before: { kv.p99: < 20ms }
     within 5s of crash: { kv.p99: < 2x before }
+    overall with version=24.1: { kv.unavailable: at least 3s }
