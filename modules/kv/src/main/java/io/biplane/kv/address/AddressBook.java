@@ -88,6 +88,11 @@ public final class AddressBook {
         }
     }
 
+    /** Whether the node is known to be decommissioned. */
+    public boolean hasLeft(NodeId node) {
+        return gone.contains(node);
+    }
+
     private void refresh() {
         byAddress.clear();
         for (NodeDescriptor each : descriptors.values()) {

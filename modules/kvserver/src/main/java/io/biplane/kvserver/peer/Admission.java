@@ -45,6 +45,16 @@ final class Admission {
                 from);
     }
 
+    /** The answer to a decommissioned node. */
+    static Refused removed(Process from, Process self) {
+        return refused(
+                self,
+                false,
+                from.says().node() + " was permanently removed from the cluster; it is not"
+                        + " allowed to rejoin the cluster",
+                from.toString());
+    }
+
     private static Refused refused(
             Process self, boolean isMisdirected, String reason, String from) {
         return new Refused(

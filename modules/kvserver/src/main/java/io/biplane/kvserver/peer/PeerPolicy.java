@@ -89,7 +89,10 @@ public final class PeerPolicy implements ConnectionPolicy {
         Process from = new Process((Handshake) handshake, host);
         Process self = new Process(handshake(host), services.hostName());
         Optional<Process> before = Optional.ofNullable(known.get(from.says().node()));
-        Optional<Refused> refusal = Admission.refusal(from, self, before);
+        Optional<Refused> refusal = Admission.refusal(from, self, before)
+                .or(() -> nodes.hasLeft(from.says().node())
+                        ? Optional.of(Admission.removed(from, self))
+                        : Optional.empty());
         if (refusal.isEmpty()) {
             known.put(from.says().node(), from);
             speakers.put(host, from.says().node());

@@ -219,7 +219,9 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 || request instanceof CoordinatorPort.WaitForOneVersion) {
             refresh(question, question.tenant());
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
-            raise(question, raise.to());
+            askAll(question, new PeerRequest.Bump(raise.to()));
+        } else if (request instanceof CoordinatorPort.ValidateStorageVersion validate) {
+            askAll(question, new PeerRequest.Validate(validate.to()));
         } else if (request instanceof CoordinatorPort.AwaitStopped) {
             long untilNanos = setup.services().monotonicNanos() + STOP_LIMIT_NANOS;
             awaitStopped(new Again(question, STOP_BACKOFF_FIRST_NANOS, untilNanos));
@@ -236,22 +238,17 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 (missing, refusals) -> answer(question, Optional.empty()));
     }
 
-    /** All nodes must know the version; then all must work by it; only then may it be written. */
-    private void raise(CoordinatorClient.Question question, ClusterVersion to) {
-        RoundEnd bump = (missing, refusals) -> {
+    /** Again while nodes join: one that was not asked may not know the version. */
+    private void askAll(CoordinatorClient.Question question, PeerRequest.Question what) {
+        List<NodeId> asked = setup.nodes().members();
+        ask(question, asked, what, VERSION_LIMIT, (missing, refusals) -> {
             Optional<String> refusal = refusal(missing, refusals);
-            if (refusal.isPresent()) {
+            if (refusal.isEmpty() && !asked.containsAll(setup.nodes().members())) {
+                askAll(question, what);
+            } else {
                 answer(question, refusal);
-                return;
             }
-            ask(
-                    question,
-                    setup.nodes().members(),
-                    new PeerRequest.Bump(to),
-                    VERSION_LIMIT,
-                    (late, refused) -> answer(question, refusal(late, refused)));
-        };
-        ask(question, setup.nodes().members(), new PeerRequest.Validate(to), VERSION_LIMIT, bump);
+        });
     }
 
     /** Source of the text: CockroachDB {@code upgradecluster.NodesFromNodeLiveness}. */

@@ -47,6 +47,9 @@ public record SettingDefinition(
             throw new IllegalArgumentException(
                     "snapshot rate cannot be set to a value below 1.0 MiB: " + value);
         }
+        if (name.equals(SettingNames.WORKMEM) && SettingText.bytes(value) <= 0) {
+            throw new IllegalArgumentException("cannot be set to a non-positive value: " + value);
+        }
         return value;
     }
 

@@ -10,6 +10,8 @@ public final class SettingNames {
     public static final String RANGEFEED = "kv.rangefeed.enabled";
     public static final String BREAKERS = "kv.dist_sender.circuit_breakers.mode";
     public static final String DISTSQL = "sql.defaults.distsql";
+    /** Memory of a statement. */
+    public static final String WORKMEM = "sql.distsql.temp_storage.workmem";
 
     private SettingNames() {}
 }

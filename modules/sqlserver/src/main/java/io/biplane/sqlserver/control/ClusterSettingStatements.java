@@ -53,7 +53,14 @@ final class ClusterSettingStatements {
         CoordinatorPort.Request refresh = isSystem
                 ? CoordinatorPort.RefreshSystem.INSTANCE
                 : CoordinatorPort.RefreshOwn.INSTANCE;
-        return Transactions.run(context.kv(), transaction -> write(transaction, key, value))
+        boolean isHold = setting.name().equals(SettingNames.PRESERVE_DOWNGRADE);
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> isHold && value.isPresent()
+                                ? VersionStatements.checkPreserved(
+                                                transaction, server.tenant(), value.get())
+                                        .flatMap(fits -> write(transaction, key, value))
+                                : write(transaction, key, value))
                 .flatMap(done -> Transactions.published(context, refresh))
                 .then(done -> emit(context, server.name(), setting, value));
     }

@@ -42,10 +42,13 @@ public interface CoordinatorPort {
             implements Request {}
 
     /**
-     * Make sure that every node knows the version and works by it. Answered when all do, or with a
+     * Make every node work by a version that has been validated. Answered when all do, or with a
      * refusal.
      */
     record RaiseStorageVersion(ClusterVersion to) implements Request {}
+
+    /** Asks whether every node knows the version, and changes nothing. */
+    record ValidateStorageVersion(ClusterVersion to) implements Request {}
 
     /** Wait until no live node has a SQL server of the virtual cluster. */
     record AwaitStopped(TenantId tenant) implements Request {}

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
@@ -91,13 +92,27 @@ final class TenantStatements {
         if (id.compareTo(context.server().lastTenant()) > 0) {
             return Promise.failed(SqlError.unsupported(
                     "virtual cluster " + id.value() + ", which needs a split,",
-                    "Drop one that is not needed, or begin with more in the scenario.",
+                    "Ids are not used again: begin with more in the scenario.",
                     0));
         }
-        return Transactions.run(context.kv(), transaction -> {
-                    addOwnRows(transaction, id, context.server().storageVersion());
-                    return Promise.ready(id);
-                })
+        List<Key> own = List.of(
+                SystemTables.setting(id, SettingNames.VERSION), SystemTables.user(id, "root"));
+        // Read before the id is seen free: what its owner writes later fails this commit.
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> transaction
+                                .get(own)
+                                .flatMap(read ->
+                                        Transactions.run(context.kv(), Transactions::tenants))
+                                .then(tenants -> {
+                                    if (tenants.stream()
+                                            .noneMatch(row -> row.id().equals(id))) {
+                                        addOwnRows(
+                                                transaction,
+                                                id,
+                                                context.server().storageVersion());
+                                    }
+                                }))
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)

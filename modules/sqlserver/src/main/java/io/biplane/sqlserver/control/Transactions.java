@@ -98,6 +98,9 @@ final class Transactions {
     }
 
     private static SqlError unknown(TenantSpec spec) {
+        if (spec == TenantSpec.All.ALL) {
+            return SqlError.of(SqlState.SYNTAX_ERROR, "ALL is not allowed in this statement");
+        }
         String text = spec instanceof TenantSpec.ByName byName
                 ? "tenant \"" + byName.name() + "\" does not exist"
                 : "tenant \"" + ((TenantSpec.ById) spec).id() + "\" does not exist";

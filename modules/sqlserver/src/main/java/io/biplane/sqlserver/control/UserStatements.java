@@ -238,7 +238,8 @@ final class UserStatements {
                     rows.put(
                             SystemTables.roleMember(tenant, role.text(), member.text()),
                             RowCodec.encode(""));
-                } else if (member.text().equals(UserRecord.ROOT)) {
+                } else if (member.text().equals(UserRecord.ROOT)
+                        && role.text().equals(UserRecord.ADMIN)) {
                     throw new SqlException(
                             SqlState.INSUFFICIENT_PRIVILEGE,
                             "role/user root must be a member of admin",

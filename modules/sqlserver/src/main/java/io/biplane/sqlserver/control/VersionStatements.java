@@ -101,8 +101,13 @@ public final class VersionStatements {
         return Transactions.run(context.kv(), VersionStatements::servedVersions)
                 .flatMap(versions -> {
                     refuse(VersionRules.refusalToLeaveBehind(versions, to));
-                    return context.coordinator().ask(new CoordinatorPort.RaiseStorageVersion(to));
+                    return context.coordinator()
+                            .ask(new CoordinatorPort.ValidateStorageVersion(to));
                 })
+                .map(Transactions::done)
+                .flatMap(valid -> fence(context, from, to))
+                .flatMap(fenced ->
+                        context.coordinator().ask(new CoordinatorPort.RaiseStorageVersion(to)))
                 .map(Transactions::done)
                 .flatMap(done -> write(context, from, to))
                 .flatMap(done ->
@@ -145,7 +150,7 @@ public final class VersionStatements {
         return Transactions.run(context.kv(), transaction -> instances(context, transaction))
                 .flatMap(binaries -> {
                     refuse(VersionRules.refusalByInstances(binaries, to));
-                    return write(context, from, to);
+                    return fence(context, from, to).flatMap(fenced -> write(context, from, to));
                 })
                 .flatMap(done ->
                         Transactions.published(context, CoordinatorPort.RefreshOwn.INSTANCE));
@@ -204,6 +209,35 @@ public final class VersionStatements {
                                     context.server().name(), to));
                     return ControlReply.Done.DONE;
                 });
+    }
+
+    /** Refuses if downgrades are preserved by now; from here on they cannot be. */
+    private static Promise<?> fence(
+            ControlContext context, ClusterVersion from, ClusterVersion to) {
+        TenantId tenant = context.server().tenant();
+        Key hold = SystemTables.setting(tenant, SettingNames.PRESERVE_DOWNGRADE);
+        return Transactions.run(
+                context.kv(),
+                transaction -> transaction.get(List.of(hold)).then(values -> {
+                    String held = values.get(0).map(RowCodec::decodeOne).orElse("");
+                    refuse(VersionRules.refusalToRaise(
+                            new VersionRules.Raise(from, to, context.server().binary(), held)));
+                    transaction.put(SystemTables.fence(tenant), RowCodec.encode(to.toString()));
+                }));
+    }
+
+    /** Fails unless the stored version is that, and no finalization has begun to leave it. */
+    static Promise<?> checkPreserved(KvTransaction transaction, TenantId tenant, String value) {
+        return transaction
+                .get(List.of(versionKey(tenant), SystemTables.fence(tenant)))
+                .then(values -> values.stream()
+                        .flatMap(Optional::stream)
+                        .map(bytes -> ClusterVersion.parse(RowCodec.decodeOne(bytes)))
+                        .reduce((one, other) -> one.isAtLeast(other) ? one : other)
+                        .flatMap(active -> VersionRules.refusalToPreserve(value, active))
+                        .ifPresent(refusal -> {
+                            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, refusal);
+                        }));
     }
 
     private static Key versionKey(TenantId tenant) {

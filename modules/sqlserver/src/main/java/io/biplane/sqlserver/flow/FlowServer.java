@@ -340,6 +340,12 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         FlowPeers peers = setup.registry().peers();
         long now = setup.services().monotonicNanos();
         for (NodeId node : peers.overdue(now - PING_TIMEOUT_NANOS)) {
+            // Should it only be slow, its workers would wait for credit for ever.
+            sent.forEach((flow, work) -> {
+                if (work.node().equals(node)) {
+                    send(node, new FlowProtocol.Cancel(flow, setup.self()));
+                }
+            });
             giveUp(node, "no answer from " + node);
         }
         TreeSet<NodeId> asked = peers.silent();

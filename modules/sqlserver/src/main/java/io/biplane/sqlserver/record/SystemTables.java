@@ -17,6 +17,7 @@ public final class SystemTables {
     private static final long SETTINGS = 6;
     private static final long ROLE_MEMBERS = 23;
     private static final long TENANTS = 8;
+    private static final long MIGRATIONS = 40;
     private static final long STATEMENT_STATISTICS = 42;
     private static final long SQL_INSTANCES = 46;
     private static final long TENANT_SETTINGS = 50;
@@ -47,6 +48,13 @@ public final class SystemTables {
     public static Key setting(TenantId owner, String name) {
         return KeyEncoding.primaryKey(
                 prefix(owner), SETTINGS, List.of(SqlType.STRING), List.of(name));
+    }
+
+    /**
+     * {@code system.migrations}, its only row: the version that a finalization has begun to reach.
+     */
+    public static Key fence(TenantId owner) {
+        return KeyEncoding.int8PrimaryKey(prefix(owner), MIGRATIONS, 0);
     }
 
     /** {@code system.tenant_settings}, all rows. */

@@ -48,7 +48,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     private static final Setting<String> DISTSQL =
             Setting.word(SettingNames.DISTSQL, SettingScope.APPLICATION);
     private static final Setting<ByteSize> WORKMEM =
-            Setting.bytes("sql.distsql.temp_storage.workmem", SettingScope.APPLICATION);
+            Setting.bytes(SettingNames.WORKMEM, SettingScope.APPLICATION);
 
     private final SessionSetup setup;
     private final Client client;

@@ -18,6 +18,8 @@ import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.transaction.KvPort;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -27,6 +29,7 @@ import java.util.function.BooleanSupplier;
  * are open.
  */
 final class ClientSessions {
+
     /**
      * Clients a server takes at a time; below 0 for no limit. The modelled system exempts
      * superusers; here everybody is one, and counts.
@@ -48,6 +51,9 @@ final class ClientSessions {
     private final TreeMap<Long, ActorRef<SessionProtocol.Command>> open = new TreeMap<>();
     private final KeepAlive keepAlive;
     private final BooleanSupplier isRefusing;
+    /** Logins whose user is being read. */
+    private final List<ConnectProtocol.ToServer> pending = new ArrayList<>();
+
     private long lastId;
 
     /** @param isRefusing whether a drain lets no new client in */
@@ -79,6 +85,12 @@ final class ClientSessions {
         open.values().forEach(session -> session.tell(command));
     }
 
+    /** The server ends: those whose user is being read get no other answer. */
+    void reset() {
+        pending.forEach(request -> refuse(request, "08006", "connection reset by peer"));
+        pending.clear();
+    }
+
     void ended(long id) {
         open.remove(id);
         keepAlive.ended(id);
@@ -90,9 +102,21 @@ final class ClientSessions {
             return;
         }
         if (request instanceof ConnectProtocol.Connect connect) {
-            verifier(connect.user()).then(verifier -> admit(connect, verifier));
+            pending.add(request);
+            verifier(connect.user()).onComplete(read -> {
+                pending.remove(request);
+                if (read instanceof Promise.Failure<Optional<String>> failure) {
+                    refuse(connect, failure.error().code(), failure.error().message());
+                } else {
+                    admit(connect, ((Promise.Success<Optional<String>>) read).value());
+                }
+            });
         } else if (request instanceof ConnectProtocol.Identify identify) {
-            UserDirectory.refresh(state, kv).onComplete(read -> identify(identify, read));
+            pending.add(request);
+            UserDirectory.refresh(state, kv).onComplete(read -> {
+                pending.remove(request);
+                identify(identify, read);
+            });
         } else if (request instanceof ConnectProtocol.Admit admit) {
             open(admit.connect());
         } else {

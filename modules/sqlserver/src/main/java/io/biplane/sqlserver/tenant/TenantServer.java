@@ -214,6 +214,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 // A copy on its way may have a table that came and went.
                 catalogCache.distrustLoads();
             }
+
             state.rows(rows);
             registry.peers().instances(rows.instances());
             onRowsRead(waiters);
@@ -412,7 +413,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             // While a commit may be on its way the row stays, so that schema changes wait.
             Promise<BatchReply> last =
                     parent.commits().areOver() ? instance.signOff() : instance.putRow(kv);
-            last.onComplete(outcome -> state.end());
+            last.onComplete(outcome -> {
+                sessions.reset();
+                state.end();
+            });
         });
         return this;
     }
@@ -421,6 +425,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         setup.services()
                 .emit(new SqlServerChange.TenantCrashed(
                         state.tenant(), state.name(), setup.node()));
+        sessions.reset();
         throw new TenantFailure("the SQL server of " + state.name() + " was made to fail");
     }
 

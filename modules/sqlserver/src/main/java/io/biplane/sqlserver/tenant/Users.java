@@ -53,7 +53,7 @@ final class Users {
         return kv.send(List.of(new KvRequest.Get(SystemTables.user(tenant, user))))
                 .map(reply -> {
                     if (!(reply instanceof BatchReply.Ok ok)) {
-                        return Optional.empty();
+                        throw KvPort.errorOf(reply).toException();
                     }
                     Optional<String> verifier = ((KvResponse.Value)
                                     ok.responses().get(0))
