@@ -136,6 +136,16 @@ final class ValidFilesTest {
     }
 
     @Test
+    void a_star_passes_over_what_has_no_entries() throws Exception {
+        String text = "scenario: s\nclusters: {a: {virtual_clusters: {x: {}}}, b: {}}";
+        Overrides ranges = Overrides.NONE.with("virtual_clusters.*.ranges", "7", "--set");
+
+        assertThat(ScenarioFile.parse("test.yaml", text, ranges).expanded(1))
+                .containsOnlyOnce("ranges: 7")
+                .containsOnlyOnce("virtual_clusters");
+    }
+
+    @Test
     void lists_too_deep_for_the_parser_are_a_mistake() {
         assertThatThrownBy(() -> file("description: " + "[".repeat(20_000) + "]".repeat(20_000)))
                 .isInstanceOf(InvalidScenario.class)

@@ -18,7 +18,21 @@ public final class Overlay {
      */
     public static Optional<Tree> set(
             Tree tree, List<String> keys, Tree value, Predicate<List<String>> mayMake) {
-        return new Setting(keys, value, mayMake).in(tree, 0);
+        return new Setting(keys, value, mayMake)
+                .in(tree, 0)
+                .filter(changed -> !keys.contains("*") || holds(changed, value));
+    }
+
+    /** Whether a value stands anywhere in a tree; a {@code *} may have meant nothing. */
+    private static boolean holds(Tree tree, Tree value) {
+        if (tree.equals(value)) {
+            return true;
+        }
+        if (tree instanceof Tree.Mapping mapping) {
+            return mapping.entries().stream().anyMatch(entry -> holds(entry.value(), value));
+        }
+        return tree instanceof Tree.Sequence list
+                && list.items().stream().anyMatch(item -> holds(item, value));
     }
 
     /** The tree with a value under a top-level key. */
@@ -33,7 +47,9 @@ public final class Overlay {
                 return Optional.of(value);
             }
             if (tree instanceof Tree.Scalar scalar && scalar.isEmpty()) {
-                return inNothing(depth, tree);
+                return keys.get(depth).equals("*")
+                        ? Optional.of(tree)
+                        : in(new Tree.Mapping(List.of(), tree.position()), depth);
             }
             String key = keys.get(depth);
             if (tree instanceof Tree.Sequence sequence) {
@@ -54,7 +70,9 @@ public final class Overlay {
                 found |= isMeant;
                 entries.add(new Tree.Entry(entry.key(), changed.get()));
             }
-            if (!found) {
+            // A section that is not written has no entries that a * could mean, and keeps its
+            // default.
+            if (!found && !keys.subList(depth, keys.size()).contains("*")) {
                 Optional<Tree> made = made(depth);
                 if (made.isEmpty()) {
                     return Optional.empty();
@@ -69,15 +87,8 @@ public final class Overlay {
         private Optional<Tree> made(int depth) {
             boolean isLast = depth == keys.size() - 1;
             return isLast || mayMake.test(keys.subList(0, depth + 1))
-                    ? inNothing(depth + 1, value)
+                    ? in(new Tree.Mapping(List.of(), value.position()), depth + 1)
                     : Optional.empty();
-        }
-
-        /** What becomes of a section without entries. It has none that a {@code *} could mean. */
-        private Optional<Tree> inNothing(int depth, Tree place) {
-            return depth < keys.size() && keys.get(depth).equals("*")
-                    ? Optional.empty()
-                    : in(new Tree.Mapping(List.of(), place.position()), depth);
         }
 
         /** The id of a repeated step names its firings where they are written out. */
