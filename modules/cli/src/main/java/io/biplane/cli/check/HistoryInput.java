@@ -91,7 +91,15 @@ public final class HistoryInput {
 
         void check(boolean needsTimes) {
             selection.load().ifPresent(load -> require("--load", load, loads));
-            selection.names().forEach(name -> require("--only", name, names));
+            // Of several kinds of operations a history may lack one; one that is nearly there is
+            // misspelt.
+            boolean hasNone = selection.names().stream().noneMatch(names::contains);
+            List<String> others = names.stream()
+                    .filter(name -> !selection.names().contains(name))
+                    .toList();
+            selection.names().stream()
+                    .filter(name -> hasNone || !Suggestion.hint(name, others).isEmpty())
+                    .forEach(name -> require("--only", name, names));
             if (needsTimes && !hasTimes) {
                 throw new BadFlag(
                         "--budget and --longest-gap need the events' :time, and the history has their order alone");

@@ -67,6 +67,13 @@ class GreenForNothingTest {
     }
 
     @Test
+    void a_history_may_lack_one_of_the_operations_that_are_asked_for() {
+        assertThat(run("check ./h.edn -m register --only read,write"))
+                .as(session.err())
+                .isEqualTo(1);
+    }
+
+    @Test
     void a_run_with_nothing_to_check_is_not_valid() throws Exception {
         write("a.yaml", LOAD);
         run("run ./a.yaml");
