@@ -6,6 +6,7 @@ import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.SimNode.Location;
@@ -468,6 +469,12 @@ final class NodeVerbs {
         VerbExecutor.Progress progress = firing.progress();
         String name = firing.demand();
         Optional<String> refused = node.refusal();
+        if (refusal.isEmpty()
+                && !Availability.members(world.clusters().of(node.name())).contains(node)) {
+            refused.ifPresent(
+                    text -> progress.note(node.name() + " is decommissioned and stays down"));
+            return;
+        }
         if (refused.isPresent()) {
             progress.refused();
         }

@@ -81,17 +81,13 @@ public final class BudgetGuard {
             return Optional.empty();
         }
         Set<String> unavailable = Availability.unavailable(cluster);
-        Availability.members(cluster).stream()
-                .filter(clocks::isLost)
-                .forEach(node -> unavailable.add(node.name()));
+        unavailable.addAll(clocks.lost(others(unavailable, cluster)));
         Set<String> taken = taken(verb, sides, cluster, unavailable);
-        List<String> named = sides.stream().flatMap(List::stream).toList();
-        List<SimNode> peers = Availability.members(cluster).stream()
-                .filter(node -> !named.contains(node.name()) && !unavailable.contains(node.name()))
+        List<SimNode> left = others(unavailable, cluster).stream()
+                .filter(node -> !taken.contains(node.name()))
                 .toList();
-        named.stream()
-                .filter(name -> clocks.wouldLose(clusters.node(name), peers, step, atNanos))
-                .forEach(taken::add);
+        taken.addAll(
+                clocks.lost(left, sides.stream().flatMap(List::stream).toList(), step, atNanos));
         taken.retainAll(
                 Availability.members(cluster).stream().map(SimNode::name).toList());
         if (taken.isEmpty()) {
@@ -102,6 +98,12 @@ public final class BudgetGuard {
         }
         return tooMany(taken, unavailable, cluster)
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
+    }
+
+    private static List<SimNode> others(Set<String> away, SimCluster cluster) {
+        return Availability.members(cluster).stream()
+                .filter(node -> !away.contains(node.name()))
+                .toList();
     }
 
     /**

@@ -10,6 +10,10 @@ import io.biplane.testbed.cluster.SimNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Tells which nodes will end themselves over their clocks; it takes them some pings to notice. */
 final class WrongClocks {
@@ -25,24 +29,42 @@ final class WrongClocks {
         this.horizonNanos = scenario.horizonNanos();
     }
 
-    /** Whether the faults in force take a node's clock beyond the limit. */
-    boolean isLost(SimNode node) {
-        return isBeyond(offNanos(node));
+    /**
+     * Those of some nodes, which hear each other, whose clocks the faults in force take too far.
+     */
+    Set<String> lost(List<SimNode> nodes) {
+        return lost(nodes, List.of(), 0);
+    }
+
+    /** The same with a step on some machines, which begins at an instant since the run's zero. */
+    Set<String> lost(List<SimNode> nodes, List<String> named, TimelineStep step, long atNanos) {
+        return lost(nodes, named, moreNanos(step, atNanos));
     }
 
     /**
-     * Whether they would with that of a step, which begins at an instant since the run's zero.
-     *
-     * @param peers that the node hears and the step leaves alone; it ends when half of them
-     *     disagree
+     * A clock that is wrong by itself ends first. Of the others, each that half of its peers
+     * disagree with.
      */
-    boolean wouldLose(SimNode node, List<SimNode> peers, TimelineStep step, long atNanos) {
-        long moreNanos = moreNanos(step, atNanos);
-        long thenNanos = offNanos(node) + moreNanos;
-        long apart = peers.stream()
-                .filter(peer -> isBeyond(thenNanos - offNanos(peer)))
-                .count();
-        return moreNanos != 0 && (isBeyond(thenNanos) || apart > 0 && 2 * apart >= peers.size());
+    private Set<String> lost(List<SimNode> nodes, List<String> named, long moreNanos) {
+        Set<String> lost = new TreeSet<>();
+        Map<String, Long> left = new TreeMap<>();
+        for (SimNode node : nodes) {
+            long nanos = offNanos(node) + (named.contains(node.name()) ? moreNanos : 0);
+            if (isBeyond(nanos)) {
+                lost.add(node.name());
+            } else {
+                left.put(node.name(), nanos);
+            }
+        }
+        left.forEach((name, nanos) -> {
+            long apart = left.values().stream()
+                    .filter(other -> isBeyond(nanos - other))
+                    .count();
+            if (apart > 0 && 2 * apart >= left.size() - 1) {
+                lost.add(name);
+            }
+        });
+        return lost;
     }
 
     /** A step begins on a machine. */
