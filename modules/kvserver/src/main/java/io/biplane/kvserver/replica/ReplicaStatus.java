@@ -28,6 +28,7 @@ public record ReplicaStatus(
      * @param term Raft term
      * @param leader who leads the group, if known
      * @param isLeader whether this replica leads
+     * @param isCandidate whether it has asked for votes and may lead at any moment
      * @param holdsLease whether the lease names this node and was not given up; says nothing of its
      *     validity
      * @param isQuiesced whether the group sleeps
@@ -38,6 +39,7 @@ public record ReplicaStatus(
             long term,
             Optional<NodeId> leader,
             boolean isLeader,
+            boolean isCandidate,
             boolean holdsLease,
             boolean isQuiesced,
             boolean isHandingOver) {}
@@ -51,12 +53,13 @@ public record ReplicaStatus(
     }
 
     /**
-     * Whether lease or leadership is here, or on its way from here. Who ended its process with a
-     * lease on its way would leave the range waiting for its end. A range's only voter has nobody
-     * to give them to. Source: CockroachDB {@code Store.SetDraining}.
+     * Whether lease or leadership is here, or on its way to or from here. Who ended its process
+     * with a lease on its way would leave the range waiting for its end. A range's only voter has
+     * nobody to give them to. Source: CockroachDB {@code Store.SetDraining}.
      */
     public boolean isLeftToDrain() {
         boolean isAlone = descriptor.filter(RangeDescriptor::hasOneVoter).isPresent();
-        return !isAlone && (holdsLease() || isLeader() || part.isHandingOver());
+        return !isAlone
+                && (holdsLease() || isLeader() || part.isCandidate() || part.isHandingOver());
     }
 }

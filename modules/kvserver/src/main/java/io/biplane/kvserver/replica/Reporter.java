@@ -144,6 +144,9 @@ final class Reporter {
         ReplicaStatus last = told.get();
         ReplicaStatus.Part part = last.part();
         return part.isLeader() != group.core().isLeader()
+                // Only a drain asks for that, and must not wait for an election that is over.
+                || part.isCandidate() != isCandidate()
+                        && (part.isCandidate() || context.isDraining(context.self()))
                 || part.isQuiesced() != group.core().isQuiesced()
                 || part.holdsLease() != leasing.holds()
                 || part.isHandingOver() != leasing.isHandingOver()
@@ -153,6 +156,10 @@ final class Reporter {
                 || last.descriptor().isPresent()
                         && last.descriptor().get().generation()
                                 != group.state().get().descriptor().generation();
+    }
+
+    private boolean isCandidate() {
+        return group.core().role() == Role.CANDIDATE;
     }
 
     private static long sequence(Optional<Lease> lease) {
@@ -169,6 +176,7 @@ final class Reporter {
                         group.core().term(),
                         group.leaderNode(),
                         group.core().isLeader(),
+                        isCandidate(),
                         leasing.holds(),
                         group.core().isQuiesced(),
                         leasing.isHandingOver()));

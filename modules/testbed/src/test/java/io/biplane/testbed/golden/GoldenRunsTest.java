@@ -70,6 +70,9 @@ class GoldenRunsTest {
             List<String> text = file.scenario();
             assertThat(text.size()).as("lines of the scenario in %s", file).isLessThanOrEqualTo(25);
             assertThat(file.scenarioText()).as(file.name()).contains("storage: heap");
+            assertThat(text)
+                    .as("%s: the head names the seed, as 'seed 3'", file)
+                    .noneMatch(line -> line.startsWith("seed:"));
             assertThat(file.head()).as(file.name()).anyMatch(line -> line.startsWith("# "));
         }
     }
