@@ -83,8 +83,12 @@ public final class HistoryInput {
 
         @Override
         public boolean test(Event event) {
-            names.add(event.f());
-            loads.add(event.context().load());
+            if (!selection.names().isEmpty()) {
+                names.add(event.f());
+            }
+            if (selection.load().isPresent()) {
+                loads.add(event.context().load());
+            }
             hasTimes |= event.atNanos() != event.index();
             return selection.has(event);
         }
@@ -102,7 +106,8 @@ public final class HistoryInput {
                     .forEach(name -> require("--only", name, names));
             if (needsTimes && !hasTimes) {
                 throw new BadFlag(
-                        "--budget and --longest-gap need the events' :time, and the history has their order alone");
+                        "--budget and --longest-gap need the events' :time, and the history"
+                                + " has their order alone");
             }
         }
 

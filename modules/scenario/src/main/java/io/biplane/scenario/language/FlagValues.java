@@ -56,8 +56,10 @@ final class FlagValues {
             Tree tree, KeyPath path, Tree value, SourcePosition position, ReadContext context) {
         for (String key : tree.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of())) {
             KeyPath compared = KeyPath.parse(key);
-            boolean isSet = value instanceof Tree.Scalar && path.covers(compared, tree);
-            if (compared.meets(path) && !isSet && !(value instanceof Tree.Broken)) {
+            if (!compared.meets(path) || value instanceof Tree.Broken) {
+                continue;
+            }
+            if (!(value instanceof Tree.Scalar && path.covers(compared, tree))) {
                 context.report(
                         position,
                         Problem.Kind.MEANING,

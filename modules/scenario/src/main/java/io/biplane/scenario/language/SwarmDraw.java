@@ -74,10 +74,7 @@ final class SwarmDraw {
         this.file = file;
         this.seeds = seeds;
         this.fork = Forks.of(file);
-        this.compared =
-                file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
-                        .map(KeyPath::parse)
-                        .toList();
+        this.compared = KeyPath.comparedIn(file);
     }
 
     /**

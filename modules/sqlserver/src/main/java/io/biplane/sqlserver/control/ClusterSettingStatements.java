@@ -7,12 +7,9 @@ import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.registry.SettingsSnapshot;
-import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.TenantSpec;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
@@ -44,21 +41,19 @@ final class ClusterSettingStatements {
         if (setting.name().equals(SettingNames.VERSION)) {
             return VersionStatements.raise(context, value);
         }
-        if (setting.name().equals(SettingNames.PRESERVE_DOWNGRADE) && value.isPresent()) {
-            VersionRules.refusalToPreserve(value.get(), server.version()).ifPresent(refusal -> {
-                throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, refusal);
-            });
-        }
+        Optional<String> preserved =
+                value.filter(any -> setting.name().equals(SettingNames.PRESERVE_DOWNGRADE));
+        preserved.ifPresent(version -> VersionStatements.checkPreserved(version, server.version()));
         Key key = SystemTables.setting(server.tenant(), setting.name());
         CoordinatorPort.Request refresh = isSystem
                 ? CoordinatorPort.RefreshSystem.INSTANCE
                 : CoordinatorPort.RefreshOwn.INSTANCE;
-        boolean isHold = setting.name().equals(SettingNames.PRESERVE_DOWNGRADE);
+
         return Transactions.run(
                         context.kv(),
-                        transaction -> isHold && value.isPresent()
+                        transaction -> preserved.isPresent()
                                 ? VersionStatements.checkPreserved(
-                                                transaction, server.tenant(), value.get())
+                                                transaction, server.tenant(), preserved.get())
                                         .flatMap(fits -> write(transaction, key, value))
                                 : write(transaction, key, value))
                 .flatMap(done -> Transactions.published(context, refresh))

@@ -20,6 +20,7 @@ import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.record.UserRecord;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -95,24 +96,8 @@ final class TenantStatements {
                     "Ids are not used again: begin with more in the scenario.",
                     0));
         }
-        List<Key> own = List.of(
-                SystemTables.setting(id, SettingNames.VERSION), SystemTables.user(id, "root"));
-        // Read before the id is seen free: what its owner writes later fails this commit.
         return Transactions.run(
-                        context.kv(),
-                        transaction -> transaction
-                                .get(own)
-                                .flatMap(read ->
-                                        Transactions.run(context.kv(), Transactions::tenants))
-                                .then(tenants -> {
-                                    if (tenants.stream()
-                                            .noneMatch(row -> row.id().equals(id))) {
-                                        addOwnRows(
-                                                transaction,
-                                                id,
-                                                context.server().storageVersion());
-                                    }
-                                }))
+                        context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id))
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
@@ -120,6 +105,24 @@ final class TenantStatements {
                 .flatMap(isNew -> isNew
                         ? Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE)
                         : create(context, statement));
+    }
+
+    /**
+     * The rows are read before the id is seen free: what its owner writes later fails this commit.
+     */
+    private static Promise<?> addOwnRowsIfFree(
+            ControlContext context, KvTransaction transaction, TenantId id) {
+        List<Key> own = List.of(
+                SystemTables.setting(id, SettingNames.VERSION),
+                SystemTables.user(id, UserRecord.ROOT));
+        return transaction
+                .get(own)
+                .flatMap(read -> Transactions.run(context.kv(), Transactions::tenants))
+                .then(tenants -> {
+                    if (tenants.stream().noneMatch(row -> row.id().equals(id))) {
+                        addOwnRows(transaction, id, context.server().storageVersion());
+                    }
+                });
     }
 
     /** Inserts the row; false when somebody took the id meanwhile. */

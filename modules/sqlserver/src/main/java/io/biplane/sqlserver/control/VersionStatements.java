@@ -22,6 +22,7 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -215,13 +216,13 @@ public final class VersionStatements {
     private static Promise<?> fence(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
         TenantId tenant = context.server().tenant();
-        Key hold = SystemTables.setting(tenant, SettingNames.PRESERVE_DOWNGRADE);
+        Key option = SystemTables.setting(tenant, SettingNames.PRESERVE_DOWNGRADE);
         return Transactions.run(
                 context.kv(),
-                transaction -> transaction.get(List.of(hold)).then(values -> {
-                    String held = values.get(0).map(RowCodec::decodeOne).orElse("");
-                    refuse(VersionRules.refusalToRaise(
-                            new VersionRules.Raise(from, to, context.server().binary(), held)));
+                transaction -> transaction.get(List.of(option)).then(values -> {
+                    String preserved = values.get(0).map(RowCodec::decodeOne).orElse("");
+                    refuse(VersionRules.refusalToRaise(new VersionRules.Raise(
+                            from, to, context.server().binary(), preserved)));
                     transaction.put(SystemTables.fence(tenant), RowCodec.encode(to.toString()));
                 }));
     }
@@ -233,11 +234,15 @@ public final class VersionStatements {
                 .then(values -> values.stream()
                         .flatMap(Optional::stream)
                         .map(bytes -> ClusterVersion.parse(RowCodec.decodeOne(bytes)))
-                        .reduce((one, other) -> one.isAtLeast(other) ? one : other)
-                        .flatMap(active -> VersionRules.refusalToPreserve(value, active))
-                        .ifPresent(refusal -> {
-                            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, refusal);
-                        }));
+                        .max(Comparator.naturalOrder())
+                        .ifPresent(active -> checkPreserved(value, active)));
+    }
+
+    /** The same by a version that is known. */
+    static void checkPreserved(String value, ClusterVersion active) {
+        VersionRules.refusalToPreserve(value, active).ifPresent(refusal -> {
+            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, refusal);
+        });
     }
 
     private static Key versionKey(TenantId tenant) {

@@ -29,7 +29,6 @@ import java.util.function.BooleanSupplier;
  * are open.
  */
 final class ClientSessions {
-
     /**
      * Clients a server takes at a time; below 0 for no limit. The modelled system exempts
      * superusers; here everybody is one, and counts.
@@ -85,6 +84,13 @@ final class ClientSessions {
         open.values().forEach(session -> session.tell(command));
     }
 
+    /** Keeps a login among the pending ones until its user is read. */
+    private <T> Promise<T> whilePending(ConnectProtocol.ToServer request, Promise<T> read) {
+        pending.add(request);
+        read.onComplete(outcome -> pending.remove(request));
+        return read;
+    }
+
     /** The server ends: those whose user is being read get no other answer. */
     void reset() {
         pending.forEach(request -> refuse(request, "08006", "connection reset by peer"));
@@ -102,9 +108,7 @@ final class ClientSessions {
             return;
         }
         if (request instanceof ConnectProtocol.Connect connect) {
-            pending.add(request);
-            verifier(connect.user()).onComplete(read -> {
-                pending.remove(request);
+            whilePending(request, verifier(connect.user())).onComplete(read -> {
                 if (read instanceof Promise.Failure<Optional<String>> failure) {
                     refuse(connect, failure.error().code(), failure.error().message());
                 } else {
@@ -112,11 +116,8 @@ final class ClientSessions {
                 }
             });
         } else if (request instanceof ConnectProtocol.Identify identify) {
-            pending.add(request);
-            UserDirectory.refresh(state, kv).onComplete(read -> {
-                pending.remove(request);
-                identify(identify, read);
-            });
+            whilePending(request, UserDirectory.refresh(state, kv))
+                    .onComplete(read -> identify(identify, read));
         } else if (request instanceof ConnectProtocol.Admit admit) {
             open(admit.connect());
         } else {

@@ -214,7 +214,6 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 // A copy on its way may have a table that came and went.
                 catalogCache.distrustLoads();
             }
-
             state.rows(rows);
             registry.peers().instances(rows.instances());
             onRowsRead(waiters);

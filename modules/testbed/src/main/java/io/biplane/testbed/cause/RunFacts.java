@@ -45,8 +45,6 @@ public final class RunFacts {
     private final Map<String, Kind> endings = new TreeMap<>();
     /** The same of those that have, by machine and instant. */
     private final Map<String, Kind> ended = new TreeMap<>();
-    /** To whom a lease went, by the machine that had it and the instant. */
-    private final Map<String, String> handOvers = new TreeMap<>();
 
     /**
      * Nothing was told yet.
@@ -74,7 +72,7 @@ public final class RunFacts {
         } else if (change instanceof SqlServerChange.TenantStarted started) {
             end(atNanos, host + " server " + started.name() + " ");
         } else if (change instanceof KvServerChange.LeaseTransferred lease) {
-            handOvers.put(host + " " + atNanos, SimClusters.beside(host, lease.to()));
+            told.add(new Told(atNanos, host, lease));
         } else if (change instanceof KvServerChange.EpochBumped bumped) {
             told.add(new Told(atNanos, host, bumped));
         } else if (change instanceof TestbedChange.BackendMarked marked) {
@@ -195,7 +193,13 @@ public final class RunFacts {
 
     /** To which node a machine handed a lease at an instant, if it did. */
     Optional<String> handedTo(String host, long atNanos) {
-        return Optional.ofNullable(handOvers.get(host + " " + atNanos));
+        return told.stream()
+                .filter(each -> each.atNanos() == atNanos && each.host().equals(host))
+                .map(Told::change)
+                .filter(KvServerChange.LeaseTransferred.class::isInstance)
+                .map(change ->
+                        SimClusters.beside(host, ((KvServerChange.LeaseTransferred) change).to()))
+                .reduce((earlier, later) -> later);
     }
 
     /** What was wrong with a machine's processes at some time of a stretch. */

@@ -78,9 +78,8 @@ final class Drawing {
     /** Such a step has other firings in each variant, and cannot be written out for all. */
     private static boolean hasComparedTimes(Tree step, Tree file) {
         String id = StepIds.written(step).orElse("");
-        return file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
-                .map(key -> KeyPath.parse(key).keys())
-                .anyMatch(keys -> keys.equals(List.of(TIMELINE, id, StepKeys.EVERY.name())));
+        return KeyPath.comparedIn(file)
+                .contains(new KeyPath(List.of(TIMELINE, id, StepKeys.EVERY.name())));
     }
 
     private Tree drawStep(Tree step, String id) {

@@ -32,6 +32,13 @@ public record KeyPath(List<String> keys) {
         keys = List.copyOf(keys);
     }
 
+    /** Those under {@code compare} in a file. */
+    public static List<KeyPath> comparedIn(Tree file) {
+        return file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
+                .map(KeyPath::parse)
+                .toList();
+    }
+
     /** Reads a path, which may mean nothing in any file. */
     public static KeyPath parse(String text) {
         List<String> keys = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -121,10 +122,7 @@ public final class BudgetGuard {
             sides.stream()
                     .max(Comparator.comparingInt(List::size))
                     .ifPresent(largest -> largest.forEach(taken::remove));
-            Set<String> then =
-                    Availability.unavailable(cluster, (from, to) -> areApart(from, to, sides));
-            then.removeAll(away);
-            taken.addAll(then);
+            taken.addAll(cutOff((from, to) -> areApart(from, to, sides), cluster, away));
         } else if (FaultBudget.takesNodesInTurn(verb)) {
             sides.get(0).stream()
                     .min(Comparator.comparing(name -> !away.contains(name)))
@@ -139,8 +137,13 @@ public final class BudgetGuard {
         if (2 * gone >= Availability.members(cluster).size()) {
             return new TreeSet<>();
         }
-        Set<String> then = Availability.unavailable(
-                cluster, (from, to) -> taken.contains(from) || taken.contains(to));
+        return cutOff((from, to) -> taken.contains(from) || taken.contains(to), cluster, away);
+    }
+
+    /** Nodes that further cuts would leave without a majority, and that are not away already. */
+    private static Set<String> cutOff(
+            BiPredicate<String, String> cuts, SimCluster cluster, Set<String> away) {
+        Set<String> then = Availability.unavailable(cluster, cuts);
         then.removeAll(away);
         return then;
     }
