@@ -11,6 +11,9 @@ clusters:
     virtual_clusters:
       main: { ranges: 1 }
 
+# Clocks that stand 100 ms off either way would take the jump beyond the 400 ms at which a node ends itself.
+clocks: { offset: 0s }
+
 load:
   kv: { workload: kv, clients: 9, rate: 60/s, read_percent: 50, keys: 5 }
 

@@ -47,7 +47,7 @@ public final class ProtocolSession {
             if (batch == SessionCall.Batch.END) {
                 return session.endBatch();
             }
-            session.beginBatch();
+            session.beginBatch(batch == SessionCall.Batch.BEGIN);
             return nothing();
         }
         throw InvariantViolation.noCase(call);

@@ -96,6 +96,8 @@ public sealed interface SessionCall {
     /** Statements between the two are one transaction, unless they say otherwise. */
     enum Batch implements SessionCall {
         BEGIN,
+        /** In place of BEGIN: each is a transaction of its own, but a drain waits for all. */
+        BEGIN_APART,
         /** Commits what is open; fails as COMMIT does. */
         END
     }

@@ -44,8 +44,16 @@ public final class SqlSession {
     private final StatementBounds bounds;
     private final List<Notice> notices = new ArrayList<>();
     private boolean isBusy;
-    /** Whether statements join one transaction without BEGIN. */
-    private boolean isInBatch;
+    private Batch batch = Batch.NONE;
+
+    /** What the client has said of the statements that follow. */
+    private enum Batch {
+        NONE,
+        /** They join one transaction without BEGIN. */
+        JOINED,
+        /** They belong together, though each commits. */
+        APART
+    }
 
     SqlSession(TenantSql server, String user, SessionPorts ports) {
         this.server = server;
@@ -189,14 +197,18 @@ public final class SqlSession {
         return start(new WorkCounters(), () -> Promise.failed(error));
     }
 
-    /** From here to {@link #endBatch} statements are one transaction, unless they say otherwise. */
-    public void beginBatch() {
-        isInBatch = true;
+    /**
+     * From here to {@link #endBatch} the session is not at rest.
+     *
+     * @param isAtomic whether the statements are one transaction, unless they say otherwise
+     */
+    public void beginBatch(boolean isAtomic) {
+        batch = isAtomic ? Batch.JOINED : Batch.APART;
     }
 
     /** Commits the batch's transaction, if one is open; fails as COMMIT does. */
     public Promise<StatementResult> endBatch() {
-        isInBatch = false;
+        batch = Batch.NONE;
         WorkCounters work = new WorkCounters();
         return start(
                 work,
@@ -242,7 +254,7 @@ public final class SqlSession {
 
     /** Whether no transaction is open, and the client waits for the end of no batch. */
     public boolean isAtRest() {
-        return state() == SessionState.IDLE && !isInBatch;
+        return state() == SessionState.IDLE && batch == Batch.NONE;
     }
 
     /** Whether a statement is running. */
@@ -389,7 +401,7 @@ public final class SqlSession {
     }
 
     private void joinBatch() {
-        if (isInBatch) {
+        if (batch == Batch.JOINED) {
             runner.openForBatch();
         }
     }

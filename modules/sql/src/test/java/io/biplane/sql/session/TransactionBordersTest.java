@@ -38,7 +38,7 @@ class TransactionBordersTest {
     }
 
     private Optional<SqlState> runAsOneMessage(String statements) {
-        session.beginBatch();
+        session.beginBatch(true);
         Optional<SqlState> error = run(session, statements);
         server.finish(session.endBatch());
         return error;

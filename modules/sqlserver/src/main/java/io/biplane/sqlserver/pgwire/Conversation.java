@@ -26,6 +26,9 @@ public final class Conversation {
     private Phase phase;
     private boolean isBusy;
 
+    /** Why the session has ended; empty while it lasts. */
+    private Optional<SqlError> sessionEnd = Optional.empty();
+
     /** What the conversation is about at the moment. */
     interface Phase {
         /**
@@ -85,6 +88,7 @@ public final class Conversation {
                 step = Optional.of(Promise.failed(failure.error()));
             }
             if (step.isEmpty()) {
+                sessionEnd.ifPresent(this::end);
                 return;
             }
             isBusy = true;
@@ -100,7 +104,7 @@ public final class Conversation {
         if (outcome instanceof Promise.Success<Phase> next) {
             phase = next.value();
         } else {
-            end(((Promise.Failure<Phase>) outcome).error());
+            end(sessionEnd.orElse(((Promise.Failure<Phase>) outcome).error()));
         }
     }
 
@@ -119,10 +123,16 @@ public final class Conversation {
         }
     }
 
-    /** The server cannot go on and has no time to say more than this. */
-    public void end(String sqlState, String message) {
+    /**
+     * The session is over. A result that it has handed out is still sent, however long; the client
+     * is told why behind that.
+     */
+    public void onSessionEnd(String sqlState, String message) {
         SqlState state = SqlState.of(sqlState).orElse(SqlState.INTERNAL_ERROR);
-        end(SqlError.of(state, message));
+        sessionEnd = Optional.of(SqlError.of(state, message));
+        if (isBusy) {
+            sessionEnd.ifPresent(this::end);
+        }
     }
 
     /** The client is gone: nobody reads any more. */

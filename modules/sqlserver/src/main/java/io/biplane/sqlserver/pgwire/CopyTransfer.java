@@ -127,10 +127,10 @@ final class CopyTransfer {
     }
 
     private Promise<Conversation.Phase> receive(List<ResultColumn> columns, boolean isAtomic) {
-        boolean isOwnBatch = isAtomic && !owner.isBatch() && session.state() == SessionState.IDLE;
+        boolean isOwnBatch = !owner.isBatch() && session.state() == SessionState.IDLE;
         CopyRows rows = new CopyRows(session, copy.table(), columns);
         Promise<?> ready = isOwnBatch
-                ? session.call(SessionCall.Batch.BEGIN)
+                ? session.call(isAtomic ? SessionCall.Batch.BEGIN : SessionCall.Batch.BEGIN_APART)
                 : Promise.ready(SessionCall.Batch.BEGIN);
         return ready.map(begun -> {
             describe('G', columns.size());

@@ -132,7 +132,7 @@ final class PortConnection extends AbstractBehavior<PortConnection.Command> {
         if (closed.sqlState().equals(SqlState.CONNECTION_FAILURE.code())) {
             conversation.abandon();
         } else {
-            conversation.end(closed.sqlState(), closed.message());
+            conversation.onSessionEnd(closed.sqlState(), closed.message());
         }
     }
 

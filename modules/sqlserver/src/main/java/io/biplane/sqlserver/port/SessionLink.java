@@ -107,6 +107,10 @@ final class SessionLink implements NodePort, SessionPort {
 
     @Override
     public Promise<CallReply> call(SessionCall call) {
+        if (session.isEmpty()) {
+            return Promise.failed(
+                    SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed"));
+        }
         long requestId = calling.map(Call::requestId).orElse(0L) + 1;
         Promise<CallReply> reply = Promise.pending();
         calling = Optional.of(new Call(requestId, reply));

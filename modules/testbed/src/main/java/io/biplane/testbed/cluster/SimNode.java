@@ -84,7 +84,8 @@ public final class SimNode {
             return drainCount;
         }
 
-        boolean isMember() {
+        /** Whether the node on that disk was not decommissioned. */
+        public boolean isMember() {
             return machine.id().filter(decommissioned::contains).isEmpty();
         }
     }

@@ -356,12 +356,12 @@ final class TargetResolver {
             this.legal = legal;
         }
 
-        /** Running nodes that nothing else names; fewer when there are not so many. */
+        /** Running members that nothing else names; fewer when there are not so many. */
         List<String> of(List<SimNode> meant, int count, Set<String> named) {
             Map<String, Long> numbers = new TreeMap<>();
             meant.forEach(node -> numbers.put(node.name(), number(node)));
             return meant.stream()
-                    .filter(SimNode::isRunning)
+                    .filter(node -> node.isRunning() && node.location().isMember())
                     .filter(node -> !named.contains(node.name()))
                     .filter(legal)
                     .map(SimNode::name)

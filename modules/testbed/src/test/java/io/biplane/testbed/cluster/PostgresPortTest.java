@@ -208,6 +208,91 @@ class PostgresPortTest {
         }
     }
 
+    /** Seen to fail: the rows ended with the first window. */
+    @Test
+    void a_drain_lets_a_long_result_be_sent() {
+        try (TestCluster test = up()) {
+            PortClient outside = PortClient.create(test.sim, "outside");
+            String rows = "SELECT repeat('x', 1000) FROM generate_series(1, 500)";
+            PortClient.Connection idle = connect(test, outside, "n2");
+            PortClient.Connection simple = connect(test, outside, "n2");
+            PortClient.Connection extended = connect(test, outside, "n2");
+            List<PortClient.Connection> slow = List.of(simple, extended);
+            slow.forEach(connection -> connection.isReading = false);
+            simple.send(PostgresMessages.query(rows));
+            extended.send(PostgresMessages.all(
+                    MessageLine.bytes("Parse - - " + rows),
+                    MessageLine.bytes("Bind - -"),
+                    MessageLine.bytes("Execute - 0"),
+                    MessageLine.bytes("Sync")));
+            test.runFor(1);
+
+            test.cluster.node("n2").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runUntil(() -> idle.isEnded, 30);
+            test.runFor(0.1);
+
+            for (PortClient.Connection connection : slow) {
+                connection.isReading = true;
+                connection.read(PortProtocol.WINDOW_BYTES);
+                test.runUntil(() -> connection.isEnded, 30);
+                List<String> heard = heard(connection, 0);
+                assertThat(heard.subList(heard.size() - 3, heard.size() - 1))
+                        .containsExactly("CommandComplete SELECT 500", "ReadyForQuery I");
+                assertThat(heard.get(heard.size() - 1)).contains("S=FATAL C=57P01");
+            }
+        }
+    }
+
+    /** What follows the rows needs the session, which is gone. */
+    @Test
+    void a_session_that_ends_under_a_long_result_says_why() {
+        try (TestCluster test = up()) {
+            PortClient.Connection slow =
+                    connect(test, PortClient.create(test.sim, "outside"), "n2");
+            say(
+                    test,
+                    slow,
+                    PostgresMessages.query("SET idle_in_transaction_session_timeout = '1s'"));
+            slow.isReading = false;
+            slow.send(PostgresMessages.query(
+                    "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 500); COMMIT"));
+            test.runFor(2);
+
+            slow.isReading = true;
+            slow.read(PortProtocol.WINDOW_BYTES);
+            test.runUntil(() -> slow.isEnded, 30);
+
+            List<String> heard = heard(slow, 0);
+            assertThat(heard.get(heard.size() - 1)).contains("S=FATAL C=25P03");
+            assertThat(heard).doesNotContain("CommandComplete COMMIT");
+        }
+    }
+
+    /** Seen to fail: the session ended between two parts. */
+    @Test
+    void a_drain_lets_a_copy_end_that_commits_in_parts() {
+        try (TestCluster test = up()) {
+            PortClient outside = PortClient.create(test.sim, "outside");
+            test.sql("main", "CREATE TABLE copies (id INT PRIMARY KEY)");
+            PortClient.Connection idle = connect(test, outside, "n2");
+            PortClient.Connection copying = connect(test, outside, "n2");
+            say(test, copying, PostgresMessages.query("SET copy_from_atomic_enabled = off"));
+            copying.send(PostgresMessages.query("COPY copies FROM STDIN"));
+            copying.send(PostgresMessages.content().raw(new byte[] {'1', '\n'}).as('d'));
+            test.runFor(1);
+            int before = copying.heard.size();
+
+            test.cluster.node("n2").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runUntil(() -> idle.isEnded, 30);
+            test.runFor(0.1);
+            copying.send(PostgresMessages.content().as('c'));
+            test.runUntil(() -> copying.isEnded, 5);
+
+            assertThat(heard(copying, before))
+                    .startsWith("CommandComplete COPY 1", "ReadyForQuery I");
+        }
+    }
+
     /** Seen to fail: 57014, and the user was there. */
     @Test
     void a_change_of_users_that_runs_out_of_time_may_take_effect() {
