@@ -16,6 +16,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -251,9 +252,24 @@ final class Trial {
                         .forEach(wanted -> claims.add(
                                 wanted.label() + " happened" + with(variant),
                                 run.count(wanted.stateChange()) > 0));
+                claimFaults(run, variant);
             } finally {
                 course = Course.of(run, trace);
             }
+        }
+
+        /** Else a test whose faults a budget always holds back would find that they do no harm. */
+        private void claimFaults(DrivenRun run, String variant) {
+            if (run.scenario().budget().equals(FaultBudget.NONE)) {
+                return;
+            }
+            trace.begun().stream()
+                    .filter(step -> step.verb().facts().fault())
+                    .forEach(step -> claims.add(
+                            "the scenario's budget let a fault of the test begin" + with(variant),
+                            run.window(step.id())
+                                    .filter(window -> !window.machines().isEmpty())
+                                    .isPresent()));
         }
 
         private void lead(DrivenRun run) {
@@ -261,7 +277,8 @@ final class Trial {
             run.runUntil(from);
             thrown = RunningTest.lead(
                     run,
-                    () -> new StepReader("Chaos", file.expanded(seed), seed),
+                    () -> new StepReader(
+                            "Chaos", file.expanded(seed, run.scenario().variant()), seed),
                     claims,
                     trace,
                     body::run);

@@ -54,6 +54,8 @@ class DuringFaultsTest {
         assertThatThrownBy(() ->
                         sql.transaction("INSERT INTO t VALUES (3)", "INSERT INTO t VALUES (1)"))
                 .hasMessageContaining("23505");
+        assertThatThrownBy(() -> sql.transaction("INSERT INTO t VALUES (3)", " commit"))
+                .hasMessageContaining("commits by itself");
         assertThat(sql.query("SELECT k FROM t ORDER BY k"))
                 .containsExactly(List.of(1L), List.of(2L));
     }
@@ -75,6 +77,60 @@ class DuringFaultsTest {
         chaos.kill("n2");
 
         assertThat(cluster.node("n2").isRunning()).isFalse();
+    }
+
+    /** Was red under {@code strict}: the steps were not over when the test was. */
+    @BiplaneTest(seeds = 1)
+    void what_is_healed_early_is_over(Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault killed = chaos.inject("kill: n1, for: 1m");
+        killed.heal();
+        clock.await(killed::isOver).within("20s");
+
+        chaos.inject("kill: n2, for: 1m");
+        chaos.healAll();
+        clock.await(() -> cluster.node("n2").isReady()).within("20s");
+
+        chaos.drain("n3").heal();
+        clock.await(() -> cluster.node("n3").isReady()).within("20s");
+    }
+
+    /** Seen to fail: n2 died behind its heal. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
+    void a_kill_that_waits_is_given_up_by_its_heal(Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault first = chaos.kill("n1");
+        chaos.kill("n2").heal();
+        first.heal();
+
+        clock.await(first::isOver).within("20s");
+        clock.run("5s");
+        assertThat(cluster.node("n2").isRunning()).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_virtual_cluster_that_the_test_has_made_takes_statements(
+            Cluster cluster, SimClock clock) {
+        Sql system = cluster.virtualCluster("system").sql();
+        system.execute("CREATE VIRTUAL CLUSTER later");
+        system.execute("ALTER VIRTUAL CLUSTER later START SERVICE SHARED");
+        clock.run("2s");
+
+        assertThat(cluster.virtualCluster("later").sql().query("SELECT 1")).hasSize(1);
+        assertThat(cluster.virtualCluster("later").version())
+                .isEqualTo(cluster.virtualCluster("main").version());
+        assertThatThrownBy(() -> cluster.virtualCluster("never")).hasMessageContaining("'never'");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(4)
+    @Tag("slow")
+    void a_decommissioned_node_stays_down_when_all_is_healed(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        clock.await(chaos.inject("decommission: n4")::isOver).within("10m");
+        chaos.kill("[n1, n4]");
+        chaos.healAll();
+
+        clock.await(() -> cluster.node("n1").isReady()).within("20s");
     }
 
     @BiplaneTest(seeds = 1)

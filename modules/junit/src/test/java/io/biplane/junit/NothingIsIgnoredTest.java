@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
@@ -92,6 +93,28 @@ class NothingIsIgnoredTest {
                 set = {"load.kv.keys=10", "expect={}"})
         void runs(Load load) {
             assertEquals(0, load.since(Duration.ofSeconds(1)).errors());
+        }
+    }
+
+    static class BehindTheLoad {
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = "too-slow.yaml",
+                set = {"load.kv.until=100ms", "expect={}"})
+        void runs(Chaos chaos, SimClock clock) {
+            clock.run("200ms");
+            chaos.kill("n1");
+        }
+    }
+
+    static class AlwaysHeldBack {
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = "too-slow.yaml",
+                set = {"horizon=3s", "budget.quiet=[[100ms, 2s]]", "expect={}"})
+        void runs(Chaos chaos, SimClock clock) {
+            clock.run("200ms");
+            chaos.isolate("n1").heal();
         }
     }
 
@@ -185,6 +208,8 @@ class NothingIsIgnoredTest {
                 Arguments.of(Plain.class, "@Seed does nothing to this test"),
                 Arguments.of(Cases.class, "@BiplaneTest and @ParameterizedClass contradict"),
                 Arguments.of(BehindTheHorizon.class, "no operation is due from 1s on"),
+                Arguments.of(BehindTheLoad.class, "stopped at their load's 'until' of 100ms"),
+                Arguments.of(AlwaysHeldBack.class, "budget let a fault of the test begin"),
                 Arguments.of(Prepared.class, "System.nanoTime"),
                 Arguments.of(Sleeps.class, "Worker.sleep"),
                 Arguments.of(Waits.class, "CountDownLatch.await"),

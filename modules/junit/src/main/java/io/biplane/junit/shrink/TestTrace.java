@@ -84,8 +84,8 @@ public final class TestTrace {
     }
 
     /** In the order they began. */
-    List<TimelineStep> begun() {
-        return begun;
+    public List<TimelineStep> begun() {
+        return List.copyOf(begun);
     }
 
     /** The test reads what clients got: without their operations it would be another test. */

@@ -29,7 +29,10 @@ public interface Cluster {
      */
     long count(String kind);
 
-    /** A virtual cluster by name; {@code system} is the system virtual cluster. */
+    /**
+     * A virtual cluster by name; {@code system} is the system virtual cluster. For one that the
+     * scenario does not have the cluster is asked, and the time of a statement passes.
+     */
     VirtualCluster virtualCluster(String name);
 
     /** A load of the scenario, by name. */

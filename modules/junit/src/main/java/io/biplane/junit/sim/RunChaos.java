@@ -2,8 +2,6 @@ package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
-import io.biplane.scenario.language.types.DurationText;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +22,12 @@ final class RunChaos implements Chaos {
     /** What takes a node out of service, at once or in its own time. */
     private static final Set<Effect> LEAVING =
             EnumSet.of(Effect.DRAINS, Effect.DRAINS_AND_ENDS, Effect.ENDS);
+
+    /** Source: the default of {@code cockroach node drain --drain-wait}. */
+    private static final long DRAIN_NANOS_MAX = 600_000_000_000L;
+
+    /** Our choice: finer than anything a report shows. */
+    private static final long LOOK_NANOS = 10_000_000L;
 
     @Override
     public Fault inject(String step) {
@@ -40,34 +45,47 @@ final class RunChaos implements Chaos {
         begin(test, test.trace().begins(read));
         down.removeAll(running());
         if (!down.isEmpty()) {
-            return new Down(List.copyOf(down));
+            return new Down(
+                    List.copyOf(down),
+                    Optional.of(new Lasting(id)).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
-                ? new Drained(id)
+                ? new Drained(id, read.verb().facts().takesFor())
                 : new Lasting(id);
     }
 
     /** Else a test could find that clients have not noticed. */
     private static void refuseWhatNobodyFeels(RunningTest test, TimelineStep step) {
-        Scenario scenario = test.run().scenario();
-        if (step.verb().facts().fault()
-                && !scenario.loads().isEmpty()
-                && test.nowNanos() >= scenario.horizonNanos()) {
-            throw new TestMistake("no client would meet '" + step.verb().name()
-                    + "': they have stopped at the scenario's horizon of "
-                    + DurationText.print(scenario.horizonNanos())
-                    + "; make that longer, in the file or by @Scenario(set = \"horizon=…\")");
+        if (step.verb().facts().fault()) {
+            RunLoad.endBefore(test.nowNanos(), test.run().scenario().loads()).ifPresent(end -> {
+                throw new TestMistake("no client would meet '" + step.verb().name()
+                        + "': they have stopped at " + end);
+            });
         }
     }
 
     @Override
     public void healAll() {
         end("heal: {}");
-        TreeSet<String> down = new TreeSet<>();
-        nodes().filter(node -> !node.isRunning()).forEach(node -> down.add(node.name()));
-        if (!down.isEmpty()) {
-            new Down(List.copyOf(down)).heal();
-        }
+        RunningTest test = RunningTest.here();
+        // The verb leaves them to their 'for', which may outlast the test.
+        test.trace().begun().stream()
+                .filter(step -> step.forNanos().isPresent()
+                        && LEAVING.contains(step.verb().effect()))
+                .filter(step -> test.run().window(step.id()).isPresent())
+                .forEach(step -> new Lasting(step.id()).heal());
+        restart(node -> !node.isRunning());
+    }
+
+    /**
+     * Each by a step of its own: one step starts nodes that have ended themselves in turn, as each
+     * is ready, and without a quorum none ever is. One that was decommissioned would be refused.
+     */
+    private static void restart(Predicate<SimNode> isMeant) {
+        nodes().filter(node -> isMeant.test(node) && node.location().isMember())
+                .map(SimNode::name)
+                .toList()
+                .forEach(node -> end("restart: " + node));
     }
 
     private static Stream<SimNode> nodes() {
@@ -137,8 +155,13 @@ final class RunChaos implements Chaos {
         }
     }
 
-    /** A drain, with or without an end of the process; nothing but a restart takes it back. */
-    private record Drained(String step) implements Fault {
+    /**
+     * A drain, with or without an end of the process; nothing but a restart takes it back. Or a
+     * kill that the budget holds back.
+     *
+     * @param isHealable whether the verb {@code heal} takes its step
+     */
+    private record Drained(String step, boolean isHealable) implements Fault {
         @Override
         public boolean isOver() {
             return new Lasting(step).isOver();
@@ -146,19 +169,27 @@ final class RunChaos implements Chaos {
 
         @Override
         public void heal() {
+            if (!isOver() && isHealable) {
+                new Lasting(step).heal();
+                return;
+            }
+            RunningTest.here().runUntil(this::isOver, DRAIN_NANOS_MAX, LOOK_NANOS);
             List<String> drained = RunningTest.here()
                     .run()
                     .window(step)
                     .map(FaultWindow::machines)
                     .orElse(List.of());
-            nodes().filter(node -> drained.contains(node.name()))
-                    .filter(node -> !node.isRunning() || node.isDraining())
-                    .forEach(node -> end("restart: " + node.name()));
+            restart(node ->
+                    drained.contains(node.name()) && (!node.isRunning() || node.isDraining()));
         }
     }
 
-    /** Nodes whose processes ended at once; they stay down until somebody starts them. */
-    private record Down(List<String> names) implements Fault {
+    /**
+     * Nodes whose processes ended at once; they stay down until somebody starts them.
+     *
+     * @param limited their step, if it has a {@code for}
+     */
+    private record Down(List<String> names, Optional<Lasting> limited) implements Fault {
         @Override
         public boolean isOver() {
             return nodes().filter(node -> names.contains(node.name())).allMatch(SimNode::isReady);
@@ -166,13 +197,8 @@ final class RunChaos implements Chaos {
 
         @Override
         public void heal() {
-            List<String> down = nodes().filter(
-                            node -> names.contains(node.name()) && !node.isRunning())
-                    .map(SimNode::name)
-                    .toList();
-            // Each by a step of its own: one step starts nodes that have ended themselves in turn,
-            // as each is ready, and without a quorum none ever is.
-            down.forEach(node -> end("restart: " + node));
+            limited.ifPresent(Lasting::heal);
+            restart(node -> names.contains(node.name()) && !node.isRunning());
         }
     }
 }

@@ -61,15 +61,26 @@ final class RunCluster implements Cluster {
 
     @Override
     public VirtualCluster virtualCluster(String name) {
-        RunningTest test = RunningTest.here();
+        List<SimCluster> clusters = RunningTest.here().run().clusters().all();
         boolean isKnown = name.equals("system")
-                || test.run().clusters().all().stream()
+                || clusters.stream()
                         .anyMatch(cluster -> cluster.config().virtualClusters().stream()
-                                .anyMatch(one -> cluster.fullName(one.name()).equals(name)));
+                                .anyMatch(one -> cluster.fullName(one.name()).equals(name)))
+                || clusters.stream().anyMatch(cluster -> lists(cluster, name));
         if (!isKnown) {
             throw new TestMistake("there is no virtual cluster '" + name + "'");
         }
         return new NamedVirtualCluster(name);
+    }
+
+    /** Whether a statement has made it since the run began. */
+    private static boolean lists(SimCluster cluster, String name) {
+        return name.startsWith(cluster.fullName(""))
+                && cluster.config().virtualized()
+                && new RunSql(cluster.fullName("system"))
+                        .query("SHOW VIRTUAL CLUSTERS").stream()
+                                .anyMatch(row ->
+                                        cluster.fullName((String) row.get(1)).equals(name));
     }
 
     @Override

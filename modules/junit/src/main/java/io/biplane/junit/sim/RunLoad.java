@@ -2,6 +2,7 @@ package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
@@ -78,13 +79,32 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public Load since(Duration from) {
-        long horizonNanos = RunningTest.here().run().scenario().horizonNanos();
-        if (from.toNanos() >= horizonNanos) {
+        String meant = samples().load();
+        List<LoadSpec> load = RunningTest.here().run().scenario().loads().stream()
+                .filter(one -> one.name().equals(meant))
+                .toList();
+        endBefore(from.toNanos(), load).ifPresent(end -> {
             throw new TestMistake("no operation is due from " + DurationText.print(from.toNanos())
-                    + " on: clients stop at the scenario's horizon of "
-                    + DurationText.print(horizonNanos)
-                    + "; make that longer, in the file or by @Scenario(set = \"horizon=…\")");
-        }
+                    + " on: clients stop at " + end);
+        });
         return new RunLoad(name, from.toNanos());
+    }
+
+    /**
+     * What has ended the last of some loads by an instant, with the remedy; empty if one goes on,
+     * or there is none.
+     */
+    static Optional<String> endBefore(long atNanos, List<LoadSpec> loads) {
+        long horizonNanos = RunningTest.here().run().scenario().horizonNanos();
+        return loads.stream()
+                .map(load -> load.arrivals().untilNanos())
+                .max(Long::compare)
+                .filter(untilNanos -> untilNanos <= atNanos)
+                .map(untilNanos -> untilNanos < horizonNanos
+                        ? "their load's 'until' of " + DurationText.print(untilNanos)
+                                + "; make that later, or leave it out"
+                        : "the scenario's horizon of " + DurationText.print(horizonNanos)
+                                + "; make that longer, in the file or by"
+                                + " @Scenario(set = \"horizon=…\")");
     }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Statements for one virtual cluster of the thread's run. */
 record RunSql(String virtualCluster) implements Sql {
@@ -26,6 +27,10 @@ record RunSql(String virtualCluster) implements Sql {
     /** Command tags of what is forgotten when its session ends. */
     private static final Set<String> OF_A_SESSION =
             Set.of("BEGIN", "COMMIT", "ROLLBACK", "SET", "RESET", "PREPARE");
+
+    /** How a statement starts that begins or ends a transaction. */
+    private static final Pattern BORDER = Pattern.compile(
+            "\\s*(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\\b", Pattern.CASE_INSENSITIVE);
 
     /** Sends something to a node. */
     private interface Request {
@@ -44,6 +49,13 @@ record RunSql(String virtualCluster) implements Sql {
 
     @Override
     public void transaction(String... statements) {
+        for (String statement : statements) {
+            if (BORDER.matcher(statement).lookingAt()) {
+                throw new TestMistake(
+                        "'" + statement + "' in transaction(…), which begins and"
+                                + " commits by itself: leave it out, or call that once for each transaction");
+            }
+        }
         String sql = String.join("; ", statements);
         Request request = (node, address, answer) ->
                 node.runTransaction(address, List.of(statements), answer);

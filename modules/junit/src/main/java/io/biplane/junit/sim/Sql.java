@@ -31,6 +31,7 @@ public interface Sql {
      *
      * @throws AssertionError as {@link #query}, for the first that fails; none has taken effect
      *     then, unless the error says that nobody knows
+     * @throws TestMistake for a {@code BEGIN}, {@code COMMIT} or {@code ROLLBACK} among them
      */
     void transaction(String... statements);
 

@@ -294,17 +294,31 @@ public final class ScenarioFile {
      * filled in. Itself a scenario file, which gives the same run.
      */
     public String expanded(long runSeed) {
-        return TreeWriter.write(ScenarioKeys.SCENARIO.complete(definite(runSeed)));
+        return written(definite(tree, runSeed));
+    }
+
+    /** The same of one of its variants: the values are in place, and nothing is compared. */
+    public String expanded(long runSeed, Variant variant) {
+        Variants.Of meant = variants.stream()
+                .filter(one -> one.variant().equals(variant))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(file + " has no variant " + variant));
+        return written(definite(meant.tree(), runSeed));
+    }
+
+    private static String written(Tree definite) {
+        return TreeWriter.write(ScenarioKeys.SCENARIO.complete(definite));
     }
 
     /** The same as a tree, and without what holds by default: as a person would write it. */
     public Tree shortened(long runSeed) {
-        return ScenarioKeys.SCENARIO.shorten(definite(runSeed));
+        return ScenarioKeys.SCENARIO.shorten(definite(tree, runSeed));
     }
 
-    private Tree definite(long runSeed) {
+    private Tree definite(Tree written, long runSeed) {
         ReadContext context = new ReadContext(runSeed);
-        Tree expanded = binder(variants.get(0), runSeed, context).expand(drawn(tree, runSeed));
+        Tree expanded = binder(variants.get(0), runSeed, context).expand(drawn(written, runSeed));
         SourcePosition position = tree.position();
         return Overlay.set(
                         expanded,

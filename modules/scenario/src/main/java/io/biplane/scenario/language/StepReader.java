@@ -14,7 +14,10 @@ import java.util.List;
 public final class StepReader {
     /** Keys that say what happens in a scenario, not what it happens to. */
     private static final List<String> STORY =
-            List.of("timeline", "expect", "compare", "faults", "horizon", "strict");
+            List.of("timeline", "expect", "compare", "faults", "omit", "from", "horizon", "strict");
+
+    /** The longest there is: whoever types may go on behind the scenario's own. */
+    private static final String HORIZON = "horizon: 168h\n";
 
     private final String source;
     private final String world;
@@ -92,7 +95,7 @@ public final class StepReader {
     }
 
     private TimelineStep parse(List<String> before, String step) throws InvalidScenario {
-        String text = world + "timeline:\n" + String.join("", before) + step;
+        String text = world + HORIZON + "timeline:\n" + String.join("", before) + step;
         Scenario scenario =
                 ScenarioFile.parse(source, text, Overrides.NONE).scenarios(seed).get(0);
         return scenario.timeline().get(scenario.timeline().size() - 1);

@@ -3,15 +3,18 @@ package io.biplane.scenario.language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.Remedy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Optional;
 
 /** Steps that a person types while a scenario runs. */
 class StepReaderTest {
-    private final StepReader steps = new StepReader("typed", """
+    private static final String SCENARIO = """
             scenario: somebody types
             clusters:
               east:
@@ -22,7 +25,43 @@ class StepReaderTest {
             timeline:
               - { at: 1s, kill: n1 }
             horizon: 10s
-            """, 1);
+            """;
+
+    private final StepReader steps;
+
+    StepReaderTest() throws InvalidScenario {
+        steps = reader(SCENARIO, 0);
+    }
+
+    private static StepReader reader(String text, int variant) throws InvalidScenario {
+        ScenarioFile file = ScenarioFile.parse("file.yaml", text, Overrides.NONE);
+        Scenario run = file.scenarios(1).get(variant);
+        return new StepReader("typed", file.expanded(1, run.variant()), 1);
+    }
+
+    /** Each was refused, for what is no mistake of the step. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "  - { at: 2s, id: p, pause: n2 }\nomit: p",
+                "  - { at: 2s, mark: m }\nfrom: { mark: m, seed: 2 }",
+                "budget: { quiet: [[70s, 100s]] }\nhorizon: 110s"
+            })
+    void what_else_the_file_says_is_not_in_the_way(String end) throws InvalidScenario {
+        StepReader reader = reader(SCENARIO.replace("horizon: 10s", end), 0);
+
+        assertThat(reader.targets("n3")).hasSize(1);
+        assertThat(reader.read(0, "pause: n3, for: 10m").id()).isEqualTo("fault-1");
+        assertThat(reader.read(200_000_000_000L, "kill n2").id()).isEqualTo("fault-2");
+    }
+
+    @Test
+    void the_nodes_are_those_of_the_variant_that_runs() throws InvalidScenario {
+        String compared = SCENARIO + "compare: { clusters.east.nodes: [3, 5] }";
+
+        assertThat(reader(compared, 1).targets("n5")).hasSize(1);
+        assertThatThrownBy(() -> reader(compared, 0).targets("n5")).hasMessageContaining("n5");
+    }
 
     /** Was refused: both steps were read as if they came at the same instant. */
     @Test
