@@ -71,6 +71,20 @@ class ExplainTest {
         }
     }
 
+    /** Seen to fail: only kinds that causes are made of had a picture. */
+    @Test
+    void when_aBoundOnAnyKindOfEventIsBroken_then_theLastOfThemIsDrawn() throws Exception {
+        Path scenario = Files.writeString(
+                folder.resolve("cold.yaml"), CUT + "expect: { overall: { plan_cold: 0 } }");
+        Path store = folder.resolve("cold");
+        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
+        Session session = new Session();
+
+        session.run("explain", store.resolve("latest").toString());
+
+        assertThat(session.out()).as(session.err()).containsPattern("\nplan_cold = 0: \\d+\n");
+    }
+
     /** The balancer's checks come later than a node's end, and go on after it is back. */
     @Test
     void when_theLoadBalancerHasMarkedANodeDown_then_itIsToldOfThatInstant() throws Exception {

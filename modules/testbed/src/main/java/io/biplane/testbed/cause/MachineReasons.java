@@ -32,6 +32,10 @@ final class MachineReasons {
         if (host.isEmpty()) {
             return List.of(new Cause(usual, step.fromNanos(), "clients had no session"));
         }
+        Optional<List<Cause>> untaken = untaken(step, usual);
+        if (untaken.isPresent()) {
+            return untaken.get();
+        }
         long from = step.fromNanos();
         long until = step.untilNanos();
         String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
@@ -71,6 +75,16 @@ final class MachineReasons {
                         .map(List::of))
                 .ifPresent(chain::addAll);
         return chain;
+    }
+
+    /** An answer has left, and what is wrong with the node that has asked keeps it waiting. */
+    private Optional<List<Cause>> untaken(Step step, Kind usual) {
+        if (step.part() != Part.ANSWER || step.about().isEmpty()) {
+            return Optional.empty();
+        }
+        Cause waited = new Cause(
+                usual, step.fromNanos(), "answers waited on their way back to " + step.about());
+        return troubles.holdingUp(step.host(), step.about(), step).map(why -> List.of(waited, why));
     }
 
     /** Whether it is known which part of the machine was waited for. */
@@ -122,10 +136,26 @@ final class MachineReasons {
      * whatever is wrong with one.
      */
     List<Cause> quorum(Step step) {
-        List<Cause> chain = List.of(new Cause(
-                Kind.QUORUM,
-                step.fromNanos(),
-                "writes to " + step.about() + " waited for a second replica"));
+        boolean hasMore = troubles.voters().of(step.about(), step.fromNanos()).size() > 3;
+        return quorum(
+                step,
+                "writes to " + step.about() + " waited for "
+                        + (hasMore ? "a quorum" : "a second replica"));
+    }
+
+    /** Why a command that is no client's took from one instant to another to be applied. */
+    List<Cause> commit(String host, String range, long from, long until) {
+        Step step = new Step(Part.QUORUM, host, range, from, until, true, List.of());
+        String took = "that took until " + Troubles.seconds(until) + " to be committed";
+        return troubles.graveCondition(host, step, Kind.DISK)
+                .map(found -> Chains.inTurn(
+                        List.of(new Cause(Kind.QUORUM, from, took)),
+                        troubles.withStep(host, found)))
+                .orElseGet(() -> quorum(step, took));
+    }
+
+    private List<Cause> quorum(Step step, String waited) {
+        List<Cause> chain = List.of(new Cause(Kind.QUORUM, step.fromNanos(), waited));
         List<String> others = troubles.votersBeside(step.host(), step.about(), step.fromNanos());
         List<Cause> kept = List.of();
         for (String node : others) {

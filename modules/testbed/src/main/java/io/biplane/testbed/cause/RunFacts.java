@@ -191,15 +191,26 @@ public final class RunFacts {
         return Optional.ofNullable(ended.get(host + " " + atNanos));
     }
 
-    /** To which node a machine handed a lease at an instant, if it did. */
-    Optional<String> handedTo(String host, long atNanos) {
-        return told.stream()
-                .filter(each -> each.atNanos() == atNanos && each.host().equals(host))
-                .map(Told::change)
-                .filter(KvServerChange.LeaseTransferred.class::isInstance)
-                .map(change ->
-                        SimClusters.beside(host, ((KvServerChange.LeaseTransferred) change).to()))
-                .reduce((earlier, later) -> later);
+    /**
+     * A lease was handed on.
+     *
+     * @param appliedNanos when its holder learnt that; it serves nothing from its proposal on
+     */
+    record HandOver(String target, long appliedNanos) {}
+
+    /** To which node a machine first handed the lease of a range within a stretch, if it did. */
+    Optional<HandOver> handOver(String host, String rangeId, long from, long until) {
+        for (Told each : told) {
+            if (each.change() instanceof KvServerChange.LeaseTransferred lease
+                    && each.host().equals(host)
+                    && SimClusters.beside(host, lease.range()).equals(rangeId)
+                    && from <= each.atNanos()
+                    && each.atNanos() <= until) {
+                return Optional.of(
+                        new HandOver(SimClusters.beside(host, lease.to()), each.atNanos()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** What was wrong with a machine's processes at some time of a stretch. */
@@ -220,9 +231,14 @@ public final class RunFacts {
         return all;
     }
 
+    /** Why a machine had no process at an instant, if it had none. */
+    Optional<Trouble> down(String host, long atNanos) {
+        return withoutProcess(host, atNanos, atNanos).stream().findFirst();
+    }
+
     /**
-     * The same for a replica that the machine has had since an instant: after a wipe it is away for
-     * good, whoever starts there.
+     * As {@link #withoutProcess}, for a replica that the machine has had since an instant: after a
+     * wipe it is away for good, whoever starts there.
      */
     List<Trouble> withoutReplica(String host, long placedNanos, long from, long until) {
         Long wiped = wipes.getOrDefault(host, new TreeSet<>()).ceiling(placedNanos);

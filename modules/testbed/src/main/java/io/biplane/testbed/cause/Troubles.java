@@ -284,7 +284,12 @@ public record Troubles(
 
     /** What a network loses now and then is of no consequence once TCP has sent it again. */
     boolean mayMatterAt(Losses.Stretch lost, long at) {
-        return timeline().stepOf(lost).isPresent() || timeline().sentAgainAtNanos(lost) >= at;
+        return timeline().stepOf(lost).isPresent() || isFeltAt(lost, at);
+    }
+
+    /** Whether what was lost may not have been sent again by an instant. */
+    boolean isFeltAt(Losses.Stretch lost, long at) {
+        return timeline().sentAgainAtNanos(lost) >= at;
     }
 
     /** Whether a step let nothing pass there. */

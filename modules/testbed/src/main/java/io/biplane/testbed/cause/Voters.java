@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 public final class Voters {
     private final List<Placed> placed = new ArrayList<>();
 
-    private record Placed(long atNanos, String range, List<String> hosts) {}
+    private record Placed(long atNanos, String id, String range, List<String> hosts) {}
 
     /**
      * Takes a range's replicas from then on, in order of time. While they change, the voters that
@@ -29,6 +29,7 @@ public final class Voters {
         placed.add(new Placed(
                 atNanos,
                 range,
+                range,
                 replicas.stream()
                         .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER
                                 || replica.type() == ReplicaDescriptor.Type.VOTER_OUTGOING)
@@ -40,14 +41,19 @@ public final class Voters {
     /** The same, with the ranges called as people do: {@code main.kv/1}. */
     public Voters named(UnaryOperator<String> names) {
         Voters named = new Voters();
-        placed.forEach(one ->
-                named.placed.add(new Placed(one.atNanos(), names.apply(one.range()), one.hosts())));
+        placed.forEach(one -> named.placed.add(
+                new Placed(one.atNanos(), one.id(), names.apply(one.range()), one.hosts())));
         return named;
     }
 
     /** In order of their names; none of a range that is not known. */
     List<String> of(String range, long atNanos) {
         return at(range, atNanos).map(Placed::hosts).orElse(List.of());
+    }
+
+    /** What the machines call a range: {@code r7}, {@code east.r7}; empty if it is not known. */
+    String idOf(String range, long atNanos) {
+        return at(range, atNanos).map(Placed::id).orElse("");
     }
 
     /** Since when those of an instant have been the range's voters. */

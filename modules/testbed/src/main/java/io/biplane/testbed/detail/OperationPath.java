@@ -54,7 +54,11 @@ public record OperationPath(
 
         /** What happens, and with what: {@code waits for the lease of main.kv/3}. */
         public String words() {
-            String with = part == Part.CONNECT ? " on " : " ";
+            String with = switch (part) {
+                case CONNECT -> " on ";
+                case ANSWER -> " to ";
+                default -> " ";
+            };
             return about.isEmpty() ? part.words : part.words + with + about;
         }
     }

@@ -10,6 +10,8 @@ import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,7 @@ final class MachineLanes {
     /** Below this share of a machine's processors, or disk, little waits for them. Our choice. */
     private static final double BUSY_SHARE = 0.5;
 
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern NANOS = Pattern.compile("(?<=[nN]anos=)\\d+");
 
     private static final String STALLED = "STALLED";
 
@@ -111,7 +113,7 @@ final class MachineLanes {
 
     /** The least and the greatest of the nanoseconds in a text. */
     private static String milliseconds(String latency) {
-        long[] nanos = NUMBER.matcher(latency)
+        long[] nanos = NANOS.matcher(latency)
                 .results()
                 .mapToLong(number -> Long.parseLong(number.group()))
                 .sorted()
@@ -141,7 +143,11 @@ final class MachineLanes {
             long charged = total - chargedNanos.getOrDefault(host.name(), total);
             chargedNanos.put(host.name(), total);
             if (cpu.slowFactor() != 1) {
-                String detail = String.format(Locale.ROOT, "%.0f times slower", cpu.slowFactor());
+                String detail = BigDecimal.valueOf(cpu.slowFactor())
+                                .setScale(2, RoundingMode.HALF_UP)
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + " times slower";
                 processors.begin(host.name(), "SLOW", detail, atNanos);
             } else if (nanos > 0 && charged >= BUSY_SHARE * nanos * cpu.workingCores()) {
                 long percent = Math.min(100, charged * 100 / (nanos * cpu.workingCores()));

@@ -113,12 +113,21 @@ public final class MessageText {
         }
         return switch (name.substring(0, name.indexOf('.'))) {
             case "transport", "packet", "example" -> Message.Layer.CONNECTION;
-            case "session", "connect", "health", "client", "client-connection", "load-balancer" ->
-                Message.Layer.SQL;
+            case "session",
+                    "connect",
+                    "health",
+                    "client",
+                    "client-connection",
+                    "load-balancer",
+                    "port",
+                    "port-connection" -> Message.Layer.SQL;
             case "raft" -> Message.Layer.RAFT;
             case "liveness",
                     "store-liveness",
                     "clock",
+                    "gossip",
+                    "join",
+                    "peer",
                     "flow",
                     "flow-server",
                     "flow-worker",

@@ -10,6 +10,7 @@ import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.OperationPath.Holder;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
+import io.biplane.testbed.detail.RawSample;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,11 @@ final class PathReader {
         long due = followed.operation().dueAtNanos();
         Step queued = new Step(Part.QUEUE, followed.client(), "", due, due, true, List.of());
         PathReader reader = new PathReader(queued, "", followed.sentAtNanos(), rangeNames);
-        List<Step> steps = reader.steps(followed.marks(), followed.operation().doneAtNanos(), ends);
+        List<Step> steps = reader.steps(
+                followed.marks(),
+                followed.operation().doneAtNanos(),
+                followed.operation().ending() != RawSample.Ending.INFO,
+                ends);
         return new OperationPath(
                 followed.entry().invokedLine(),
                 followed.client(),
@@ -63,7 +68,9 @@ final class PathReader {
                 List.copyOf(reader.strandedSinceNanos));
     }
 
-    private List<Step> steps(List<StageReached> marks, long end, ProcessEnds ends) {
+    /** @param isAnswered whether it ends with a result that the client gets */
+    private List<Step> steps(
+            List<StageReached> marks, long end, boolean isAnswered, ProcessEnds ends) {
         StageReached before = StageReached.NONE;
         StageReached own = StageReached.NONE;
         for (StageReached mark : marks) {
@@ -72,7 +79,7 @@ final class PathReader {
             }
             Optional<Long> endedAt = gatewayEnd(own, mark.atNanos(), ends);
             if (endedAt.isPresent()) {
-                waitForGateway(own, endedAt.get());
+                waitForGateway(own, endedAt.get(), mark.stage() != ClientStage.CONNECT);
                 if (!(mark.stage() instanceof ClientStage)) {
                     continue;
                 }
@@ -101,7 +108,7 @@ final class PathReader {
         }
         Optional<Long> endedAt = gatewayEnd(own, end, ends);
         if (endedAt.isPresent()) {
-            waitForGateway(own, endedAt.get());
+            waitForGateway(own, endedAt.get(), isAnswered);
         }
         close(end);
         if (steps.isEmpty()) {
@@ -122,10 +129,11 @@ final class PathReader {
     /**
      * From the end of a statement's node on its client waits for that node, whatever the statement
      * was waiting for, and whatever others still do for it; a machine without power tells nobody.
+     *
+     * @param arrives whether a result that has left does; nobody sends a lost one again
      */
-    private void waitForGateway(StageReached own, long endedAtNanos) {
-        // A result that has left arrives.
-        if (current.part() != Part.RESULT) {
+    private void waitForGateway(StageReached own, long endedAtNanos, boolean arrives) {
+        if (current.part() != Part.RESULT || !arrives) {
             begin(Part.ASK, origin, gateway(own).orElseThrow(), endedAtNanos);
             strandedSinceNanos.add(own.atNanos());
         }
@@ -202,8 +210,22 @@ final class PathReader {
             case READ, SYNC, PROCESSOR, FLOW -> mark.host();
             case CONNECT, SEND, ASK, HELP, NOTIFY, DESCRIPTOR_LEASE ->
                 mark.about().toString();
-            case QUEUE, SESSION, ROUTE, ANSWER, RESULT, THINK, MORE -> "";
+            case ANSWER -> mark.stage() == ReplicaStage.ANSWERED ? lastAsker() : "";
+            case QUEUE, SESSION, ROUTE, RESULT, THINK, MORE -> "";
         };
+    }
+
+    /** The node that has asked a replica last; empty when none has. */
+    private String lastAsker() {
+        if (current.part() == Part.ASK) {
+            return current.host();
+        }
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            if (steps.get(i).part() == Part.ASK) {
+                return steps.get(i).host();
+            }
+        }
+        return "";
     }
 
     // ------------------------------------------------------------------ latches
@@ -226,7 +248,7 @@ final class PathReader {
             Step first = new Step(
                     Part.EVALUATE, marks.get(0).host(), range, from, from, true, List.of());
             PathReader reader = new PathReader(first, range, Long.MIN_VALUE, rangeNames);
-            holders.add(new Holder(client, reader.steps(marks, until, ProcessEnds.NONE)));
+            holders.add(new Holder(client, reader.steps(marks, until, true, ProcessEnds.NONE)));
         }
         return holders;
     }

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.cone;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.CauseListener;
@@ -40,6 +41,9 @@ public final class CauseLog implements RunObserver, CauseListener {
             "session.moved",
             "tenant.crashed",
             "version.finalized");
+
+    /** Those, and what the scenario has a bound on. */
+    private final List<String> kinds = new ArrayList<>(KINDS);
 
     private final Ancestry ancestry = new Ancestry();
     private final List<Change> changes = new ArrayList<>();
@@ -80,6 +84,11 @@ public final class CauseLog implements RunObserver, CauseListener {
 
     @Override
     public void simulationMade(Scenario scenario, Simulation simulation) {
+        scenario.expectations().thresholds().forEach(bound -> {
+            if (bound.metric() instanceof Metric.OfEvents events) {
+                kinds.add(events.stateChange());
+            }
+        });
         run = Optional.of(simulation);
         simulation.trace().onEvent(new CauseNumbers(simulation.causes(), listener));
     }
@@ -114,7 +123,7 @@ public final class CauseLog implements RunObserver, CauseListener {
     }
 
     private void keep(int cause, TraceEvent.StateChanged changed) {
-        if (naming.isPresent() && KINDS.stream().anyMatch(changed.change().kind()::startsWith)) {
+        if (naming.isPresent() && kinds.stream().anyMatch(changed.change().kind()::startsWith)) {
             Change change = new Change(
                     cause, changed.atNanos() - zeroNanos, changed.host(), changed.change());
             changes.add(change);
