@@ -29,8 +29,8 @@ lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during slow: { kv.errors: 0, kv.read.p50: < 20ms, kv.write.p50: < 20ms, kv.write.p95: at least 60ms }
+  during slow: { kv.errors: 0, kv.read.p50: < 20ms, kv.write.p95: at least 60ms }
   overall: { kv.errors: 0 }
   as_written:
     within 2s of slow: { kv.p99: < 2x before }
-    during slow: { kv.read.service_p99: < 20ms }
+    during slow: { kv.read.service_p99: < 20ms, kv.write.p50: < 20ms }

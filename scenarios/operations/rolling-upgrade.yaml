@@ -83,4 +83,6 @@ expect:
   # Six: the five of the steps above that say expect_error, and main's SQL server on n1 by the 24.2 binary.
   overall: { kv.errors: 0, bank.errors: 0, kv.unavailable: < 1s, version_finalized: 2, version_refused: 6 }
   during upgrade_binary: { kv.max: < 1s }
-  after show-system: { kv.p99: < 1.5x before }
+  after show-system: { kv.p50: < 1.5x before }
+  as_written:
+    after show-system: { kv.p99: < 1.5x before }

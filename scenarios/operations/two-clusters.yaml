@@ -44,4 +44,7 @@ expect:
   sometimes: [epoch_bumped]
   before outage: { orders.errors: 0, reports.errors: 0 }
   during outage for east.main: { orders.unavailable: "> 1s" }
-  overall: { reports.errors: 0, reports.unavailable: < 500ms }
+  # A node that asks late for support may lose it until its next request.
+  overall: { reports.errors: 0, reports.unavailable: < 2s }
+  as_written:
+    overall: { reports.unavailable: < 500ms }

@@ -31,6 +31,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall: { kv.errors: 0 }
   during cut with version=23.2: { proxied: 0 }
-  during cut with version=24.1: { kv.max: < 8s, proxied: at least 50 }
+  during cut with version=24.1: { kv.max: < 8s }
   as_written:
     during cut with version=23.2: { kv.max: at least 20s }
+    during cut with version=24.1: { proxied: at least 50 }

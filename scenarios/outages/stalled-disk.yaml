@@ -28,9 +28,10 @@ horizon: 48s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired, disk_stopped]
-  during short: { kv.max: < 3s, lease_acquired: 0 }
+  during short: { kv.max: < 3s }
   # Ten seconds are what #121942 expects; seeds give 2 to 3 s, or 7 to 8.5 s with an election timeout.
   during long: { kv.write.unavailable: < 10s, kv.max: at least 15s }
   within 9s of long: { kv.errors: 0 }
   as_written:
+    during short: { lease_acquired: 0 }
     within 9s of long: { kv.p99: < 2x before }

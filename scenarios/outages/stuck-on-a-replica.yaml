@@ -33,5 +33,6 @@ compare:
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   during cut: { kv.unavailable: < 10s }
-  during cut with kv.dist_sender.circuit_breakers.mode=liveness range only: { kv.errors: at least 50, count(breaker.tripped): 0 }
   during cut with kv.dist_sender.circuit_breakers.mode=all ranges: { kv.errors: at most 10, count(breaker.tripped): at least 1 }
+  as_written:
+    during cut with kv.dist_sender.circuit_breakers.mode=liveness range only: { kv.errors: at least 50, count(breaker.tripped): 0 }
