@@ -3,6 +3,7 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.process.FreshJvm;
+import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testkit.Golden;
@@ -264,6 +265,9 @@ class SwarmWorkersTest {
         }
         assertThat(wrong.run("worker")).isEqualTo(2);
         assertThat(wrong.run("worker", "--join", "127.0.0.1:0")).isEqualTo(2);
+        assertThat(wrong.run("worker", "--join", "192.0.2.1:7070")).isEqualTo(2);
+        assertThat(wrong.run("worker", "--join", "0.0.0.0:7070")).isEqualTo(2);
+        assertThat(HostPort.parse("localhost:7070")).isEqualTo(HostPort.parse("7070"));
         assertThat(wrong.err().lines().filter(line -> line.startsWith("biplane: ")))
                 .containsExactly(
                         "biplane: --jobs has to be 1 or more, is 0; 0 is for a swarm with --bind",
@@ -272,6 +276,8 @@ class SwarmWorkersTest {
                         "biplane: --resume: there is no " + folder.resolve("journal.jsonl")
                                 + "; a swarm that came to its end has nothing left to do",
                         "biplane: Missing required option: '--join=HOST:PORT'",
-                        "biplane: --join needs the port that the swarm has told, not 0");
+                        "biplane: --join needs the port that the swarm has told, not 0",
+                        "biplane: a swarm at 192.0.2.1:7070 cannot answer to 127.0.0.1; give --bind the address under which it reaches this machine",
+                        "biplane: --join: nobody can reach '0.0.0.0:7070'; write the one address under which the others reach that machine");
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.Moment;
+import io.biplane.testbed.runner.sweep.Share;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ record Blame(
     private static final int BAR = 30;
     /** A run that fails so often from the beginning needs no bad luck. Our choice. */
     private static final double BOUND_TO = 0.9;
+
+    /** Where the interval has to begin for that to be said. Our choice: four futures of four. */
+    private static final double BOUND_TO_AT_LEAST = 0.5;
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -78,12 +82,18 @@ record Blame(
         String kept = keepsSteps
                 ? "; the steps were not drawn anew, as the run's file is gone or was changed: blame that file, with the run's seed and flags"
                 : "";
+        Share first = moments.get(0).failed();
+        if (isBound() && first.low() < BOUND_TO_AT_LEAST) {
+            return first.count() + " of " + first.total() + " futures fail from the beginning,"
+                    + " which are too few to tell whether all would; try more --futures" + kept;
+        }
         if (isBound() && keepsSteps) {
             return "with these steps it fails from the beginning" + kept;
         }
         if (isBound()) {
-            return "there is no way back from the beginning: it fails whatever is drawn; what that"
-                    + " takes is found by biplane shrink";
+            return "there is no way back from the beginning: it fails "
+                    + (first.count() < first.total() ? "nearly " : "")
+                    + "whatever is drawn; what that takes is found by biplane shrink";
         }
         if (isDecidedLater()) {
             return "as far as these futures show, nothing until the horizon decides it, but what"

@@ -114,17 +114,18 @@ record Rewritten(
             if (isPast(own, fromNanos)) {
                 steps.add(own);
             } else if (at(own).isEmpty()) {
-                steps.add(namesake(own, others)
+                // What waits is left out together with what it waits for.
+                boolean stays = !own.id().equals(own.group())
+                        || isPast(root(own, scenario.timeline()), fromNanos);
+                namesake(own, others)
                         .map(other -> redrawn(own, other, fromNanos))
-                        .orElse(own));
+                        .or(() -> Optional.of(own).filter(kept -> stays))
+                        .ifPresent(steps::add);
             }
         }
         steps.forEach(step -> ids.add(step.id()));
         for (TimelineStep other : others) {
-            if (namesake(other, steps).isEmpty()
-                    && at(other)
-                            .filter(nanos -> nanos >= fromNanos && nanos < scenario.horizonNanos())
-                            .isPresent()) {
+            if (namesake(other, steps).isEmpty() && isAhead(root(other, others), fromNanos)) {
                 String id = free(other, ids);
                 ids.add(id);
                 steps.add(new TimelineStep(
@@ -137,6 +138,28 @@ record Rewritten(
             }
         }
         return steps;
+    }
+
+    /** Whether a step of another seed, which waits for no other step, may still come. */
+    private boolean isAhead(TimelineStep other, long fromNanos) {
+        return namesake(other, scenario.timeline())
+                        .filter(own -> isPast(own, fromNanos))
+                        .isEmpty()
+                && at(other)
+                        .map(nanos -> nanos >= fromNanos && nanos < scenario.horizonNanos())
+                        .orElse(other.id().equals(other.group()));
+    }
+
+    /** The step with which a chain of {@code after} begins. */
+    private static TimelineStep root(TimelineStep step, List<TimelineStep> among) {
+        if (step.trigger() instanceof StepTrigger.After after) {
+            return among.stream()
+                    .filter(other -> other.isCalled(after.stepId()))
+                    .findFirst()
+                    .map(other -> root(other, among))
+                    .orElse(step);
+        }
+        return step;
     }
 
     private static Optional<Long> at(TimelineStep step) {

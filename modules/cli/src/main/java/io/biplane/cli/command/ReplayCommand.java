@@ -132,6 +132,13 @@ final class ReplayCommand implements Callable<Integer> {
         scenarioFlags.refuseFor(target);
         RunDirectory past = RunDirectory.read(target);
         if (inspectFlags.isWanted()) {
+            if (!past.line().buildId().equals(BuildId.running())) {
+                environment
+                        .err()
+                        .print("biplane: build " + past.line().buildId()
+                                + " recorded the run, and this is " + BuildId.running()
+                                + "; what is shown may take another course\n");
+            }
             return inspect(past.file(), past.line().overrides());
         }
         // Before the replay becomes the store's latest.

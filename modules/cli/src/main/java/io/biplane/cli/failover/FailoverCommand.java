@@ -4,6 +4,7 @@ import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Jobs;
 import io.biplane.cli.flags.OutFile;
+import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
@@ -112,6 +113,7 @@ public final class FailoverCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--failures " + failures + " is not between 1 and " + FAILURES_MAX);
         }
+        ScenarioFlags.checked(seed, "--seed");
         int threadCount = Jobs.of(jobs);
         List<Failure> failing = Kinds.among(Failure.values(), only);
         List<Departure> going = Kinds.among(Departure.values(), only);

@@ -260,7 +260,8 @@ public final class ScenarioFlags {
         }
     }
 
-    private static long checked(long value, String source) {
+    /** A seed as it is given, unless it is none; {@code source} is where it was given. */
+    public static long checked(long value, String source) {
         if (value < 0) {
             throw CommandFailure.usage(source + " has to be 0 or more, is " + value);
         }

@@ -79,4 +79,12 @@ record Confirming(
                     file + " has changed since the swarm read it; it lies there as it was");
         }
     }
+
+    /** A run as it is while no other process has made it. */
+    static SwarmRun putOff(SwarmRun run) {
+        return run.confirmed(
+                run.verdict() == SwarmRun.Verdict.BROKEN
+                        ? Confirmation.MISSING
+                        : Confirmation.NOT_NEEDED);
+    }
 }

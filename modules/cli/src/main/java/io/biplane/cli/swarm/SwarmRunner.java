@@ -110,8 +110,7 @@ final class SwarmRunner {
             Cost cost = new Cost();
             Watch watch = new Watch(confirming(none, plan, folder), journal, console, startedAt);
             watch.resume(plan);
-            Leases leases =
-                    makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch::ended);
+            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
             boolean isLate = environment.nanos().getAsLong() > until;
@@ -247,8 +246,7 @@ final class SwarmRunner {
     }
 
     /** Here, and wherever workers are; the result says who had which. */
-    private Leases makeRuns(
-            Plan plan, int threads, long until, Cost cost, Consumer<SwarmRun> settle)
+    private Leases makeRuns(Plan plan, int threads, long until, Cost cost, Watch watch)
             throws InterruptedException {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first().keySet());
@@ -268,7 +266,7 @@ final class SwarmRunner {
             leases.end(numbers.get(Orders.name(run.file(), run.seed())));
             note.accept(run);
         }
-        Consumer<SwarmRun> learn = note.andThen(settle);
+
         AtomicBoolean isBroken = new AtomicBoolean();
         BooleanSupplier isOver = () -> environment.interruption().isRequested()
                 || isBroken.get()
@@ -281,7 +279,8 @@ final class SwarmRunner {
                 leases);
         // First: it waits for the thread that warms up, beside which logging cannot be set up.
         ScenarioEngine engine = cost.of(environment.engine().get());
-        try (Visitors visitors = new Visitors(environment.err(), learn, isBroken)) {
+        try (Visitors visitors = new Visitors(
+                environment.err(), note.andThen(watch::received), watch::settle, isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
             new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos())
                     .run(
@@ -291,7 +290,7 @@ final class SwarmRunner {
                                     generations.drawsOf(number)),
                             leases,
                             threads,
-                            learn);
+                            note.andThen(watch::ended));
             leases.awaitAll(isOver);
         }
         classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
@@ -445,6 +444,22 @@ final class SwarmRunner {
 
         void ended(SwarmRun run) {
             keep(confirming.of(run), true);
+        }
+
+        /** A worker's, which may have to wait behind the confirmations of others. */
+        synchronized void received(SwarmRun run) {
+            try {
+                journal.add(Confirming.putOff(run));
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
+            }
+        }
+
+        /** Its turn has come. Workers may find more than can be confirmed within the budget. */
+        void settle(SwarmRun run) {
+            boolean isLate = environment.nanos().getAsLong() - startedAtNanos > flags.budgetNanos();
+            boolean isConfirmed = run.verdict() == SwarmRun.Verdict.BROKEN && !isLate;
+            keep(isConfirmed ? confirming.of(run) : Confirming.putOff(run), isConfirmed);
         }
 
         /** By one thread at a time, whoever made the run. */

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  */
 final class Visitors implements Results, AutoCloseable {
     private final PrintStream err;
+    private final Consumer<SwarmRun> receive;
     private final Consumer<SwarmRun> settle;
     private final AtomicBoolean isBroken;
     /** Settling may take a run's time, and an actor must not wait. */
@@ -39,11 +40,17 @@ final class Visitors implements Results, AutoCloseable {
     /**
      * Nobody yet.
      *
-     * @param settle confirms and keeps a result
+     * @param receive has a result safe before its worker is told so; takes no run's time
+     * @param settle confirms and tells a result
      * @param isBroken becomes true when that failed: there is no use in going on
      */
-    Visitors(PrintStream err, Consumer<SwarmRun> settle, AtomicBoolean isBroken) {
+    Visitors(
+            PrintStream err,
+            Consumer<SwarmRun> receive,
+            Consumer<SwarmRun> settle,
+            AtomicBoolean isBroken) {
         this.err = err;
+        this.receive = receive;
         this.settle = settle;
         this.isBroken = isBroken;
     }
@@ -70,14 +77,17 @@ final class Visitors implements Results, AutoCloseable {
 
     @Override
     public void ended(int job, SwarmRun run) {
-        settling.execute(() -> {
-            try {
-                settle.accept(run);
-            } catch (RuntimeException failed) {
-                failures.add(failed);
-                isBroken.set(true);
-            }
-        });
+        guarded(() -> receive.accept(run));
+        settling.execute(() -> guarded(() -> settle.accept(run)));
+    }
+
+    private void guarded(Runnable keeping) {
+        try {
+            keeping.run();
+        } catch (RuntimeException failed) {
+            failures.add(failed);
+            isBroken.set(true);
+        }
     }
 
     @Override

@@ -78,6 +78,11 @@ public final class WorkerCommand implements Callable<Integer> {
         if (settings.coordinator().port() == 0) {
             throw CommandFailure.usage("--join needs the port that the swarm has told, not 0");
         }
+        if (settings.bind().isLoopback() && !settings.coordinator().isLoopback()) {
+            throw CommandFailure.usage("a swarm at " + settings.coordinator()
+                    + " cannot answer to " + settings.bind().host()
+                    + "; give --bind the address under which it reaches this machine");
+        }
         SwarmWorker worker = new SwarmWorker(settings, new OrderedRuns(environment), this::tell);
         tell("looking for a swarm at " + settings.coordinator());
         try (Interruption.Polling polling = environment.interruption().poll()) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -82,10 +83,20 @@ record Workers(
      */
     void run(IntFunction<Job> jobs, Leases leases, int threadCount, Consumer<SwarmRun> settle) {
         List<FutureTask<Void>> tasks = new ArrayList<>();
+        // A thread that fails keeps its lease, for which the others would wait for ever.
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        Workers together = new Workers(
+                engine, () -> hasFailed.get() || isOver.getAsBoolean(), nanos, seedBudgetNanos);
         try (VariantThreads threads = VariantThreads.of(threadCount)) {
             for (int thread = 0; thread < threadCount; thread++) {
                 FutureTask<Void> task = new FutureTask<>(() -> {
-                    work(jobs, leases, settle);
+                    boolean isDone = false;
+                    try {
+                        together.work(jobs, leases, settle);
+                        isDone = true;
+                    } finally {
+                        hasFailed.compareAndSet(false, !isDone);
+                    }
                     return null;
                 });
                 tasks.add(task);

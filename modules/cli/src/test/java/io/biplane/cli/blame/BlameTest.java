@@ -172,6 +172,24 @@ class BlameTest {
                 folder.resolve("out.svg").toString());
     }
 
+    @Test
+    void one_future_does_not_show_that_all_fail() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("always.yaml"), STILL.replaceAll("\\{ one_of.*", "3s"));
+        Session session = new Session();
+
+        session.run(
+                "blame",
+                "" + file,
+                "--futures=1",
+                "--moments=1",
+                "--out=" + folder.resolve("b.svg"));
+
+        assertThat(session.out())
+                .contains("1 of 1 futures fail from the beginning, which are too few")
+                .doesNotContain("no way back");
+    }
+
     /** How many futures fail that begin with the run. */
     private String fromTheBeginning(Path store) {
         Session session = new Session();

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /** Futures are timelines that the file could have drawn, with the run's own past. */
@@ -76,5 +78,36 @@ class RewrittenTest {
         assertThat(waiting.stream().map(TimelineStep::trigger).distinct()).hasSize(1);
         assertThat(waiting.stream().map(TimelineStep::forNanos).distinct()).hasSizeGreaterThan(1);
         assertThat(late.stream().distinct()).hasSize(1);
+    }
+
+    /** Seen to fail: most futures killed the node and never started it. */
+    @Test
+    void a_step_that_a_swarm_leaves_out_takes_those_along_that_wait_for_it() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("a.yaml", """
+                scenario: a
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { at: 1s, id: dies, kill: n2 }
+                  - { after: dies, wait: 1s, id: back, restart: n2 }
+                  - { at: 5s, id: other, pause: n3, for: 1s }
+                """, Overrides.NONE).swarming();
+
+        for (long seed = 1; seed <= 6; seed++) {
+            Scenario run = file.scenarios(seed).get(0);
+            Rewritten written = new Rewritten(run, Optional.of(file), "", List.of());
+            Set<Integer> early = new TreeSet<>();
+            Set<Integer> late = new TreeSet<>();
+            for (long future = 10; future < 30; future++) {
+                early.add(ofKill(written.from(new Reseeding(0, future))));
+                late.add(ofKill(written.from(new Reseeding(SECOND + 1, future))));
+            }
+
+            assertThat(early).containsExactly(0, 2);
+            assertThat(late).containsExactly(ofKill(run));
+        }
+    }
+
+    private static int ofKill(Scenario scenario) {
+        return scenario.steps("dies").size() + scenario.steps("back").size();
     }
 }

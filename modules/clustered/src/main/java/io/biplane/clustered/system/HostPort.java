@@ -25,7 +25,13 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException(
                     "'" + text + "' is no address; write HOST:PORT, such as 127.0.0.1:7070");
         }
-        String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
+        // Members of a cluster know each other by the text of their addresses.
+        boolean isHere = parts.group(1) == null || parts.group(1).equalsIgnoreCase("localhost");
+        String host = isHere ? "127.0.0.1" : parts.group(1);
+        if (host.matches("0\\.0\\.0\\.0|\\[?::]?")) {
+            throw new IllegalArgumentException("nobody can reach '" + text
+                    + "'; write the one address under which the others reach that machine");
+        }
         return new HostPort(host, Integer.parseInt(parts.group(2)));
     }
 

@@ -74,6 +74,10 @@ final class Runs implements AutoCloseable {
         } catch (RuntimeException failed) {
             failure.compareAndSet(null, failed);
             return;
+        } catch (Error fatal) {
+            // Else the run would stay under way, and nobody else would get it.
+            failure.compareAndSet(null, new IllegalStateException("a run has no result", fatal));
+            return;
         }
         Consumer<Spool.Place> told;
         synchronized (this) {

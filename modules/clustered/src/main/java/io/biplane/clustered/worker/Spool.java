@@ -84,6 +84,13 @@ final class Spool {
         }
     }
 
+    /** Forgets runs that their budget has ended: a swarm that is resumed may have another. */
+    synchronized void removeRanOut() {
+        if (kept.values().removeIf(run -> run.run().isEmpty())) {
+            rewrite();
+        }
+    }
+
     private void rewrite() {
         StringBuilder text = new StringBuilder();
         kept.forEach((place, run) -> text.append(line(place, run)));

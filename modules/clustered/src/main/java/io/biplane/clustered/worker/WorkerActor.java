@@ -131,6 +131,7 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
     private Behavior<ToWorker> onOrder(ToWorker.Order given) {
         if (order.isEmpty()) {
             part.news().accept("joined " + part.settings().coordinator());
+            runs.spool().removeRanOut();
         }
         order = Optional.of(given);
         return onAgain();

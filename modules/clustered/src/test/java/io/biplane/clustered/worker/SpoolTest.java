@@ -7,7 +7,9 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.testbed.runner.swarm.Reach;
 import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.runner.sweep.SeedRun;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class SpoolTest {
     private Path work(Path folder, int... jobs) throws Exception {
         Simulator simulator = (order, job, isOver) -> {
             simulated.add(job.number());
-            return Optional.of(SwarmRun.ranOut("a.yaml", job.seed()));
+            return Optional.of(held(job.seed()));
         };
         LinkedBlockingQueue<Spool.Place> made = new LinkedBlockingQueue<>();
         try (SpoolFolder own = SpoolFolder.claim(folder);
@@ -51,6 +53,29 @@ class SpoolTest {
             assertThat(made.poll(1, TimeUnit.MINUTES)).isEqualTo(place(jobs[jobs.length - 1]));
             return own.file();
         }
+    }
+
+    private static SwarmRun held(long seed) {
+        return new SwarmRun(
+                "a.yaml",
+                seed,
+                SwarmRun.Verdict.HELD,
+                Optional.of(new SeedRun(seed, SeedRun.Ending.PASSED, List.of(), "", List.of())),
+                Reach.NONE,
+                SwarmRun.Confirmation.NOT_NEEDED,
+                List.of());
+    }
+
+    @Test
+    void a_run_that_its_budget_has_ended_is_forgotten_for_good(@TempDir Path folder)
+            throws Exception {
+        Path file = work(folder, 0);
+        Spool spool = new Spool(file);
+        spool.add(place(1), SwarmRun.ranOut("a.yaml", 11));
+
+        spool.removeRanOut();
+
+        assertThat(new Spool(file).all()).isEqualTo(Map.of(place(0), held(10)));
     }
 
     private static Spool.Place place(int job) {
@@ -67,8 +92,7 @@ class SpoolTest {
         assertThat(simulated).containsExactly(0, 1);
 
         new Spool(file).remove(place(0));
-        assertThat(new Spool(file).all())
-                .isEqualTo(Map.of(place(1), SwarmRun.ranOut("a.yaml", 11)));
+        assertThat(new Spool(file).all()).isEqualTo(Map.of(place(1), held(11)));
     }
 
     /** This worker can make no run, so the coordinator's result is that of the process before. */
@@ -95,7 +119,7 @@ class SpoolTest {
                         news -> {});
                 working = new FutureTask<>(() -> worker.run(isOver::get));
                 new Thread(working).start();
-                assertThat(arrived.runs().take()).isEqualTo(SwarmRun.ranOut("a.yaml", 10));
+                assertThat(arrived.runs().take()).isEqualTo(held(10));
             }
             assertThat(working.get()).isEqualTo(SwarmWorker.Ending.OVER);
         } finally {
