@@ -84,6 +84,8 @@ class DuringFaultsTest {
     void what_is_healed_early_is_over(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault killed = chaos.inject("kill: n1, for: 1m");
         killed.heal();
+        killed.heal();
+        chaos.healAll();
         clock.await(killed::isOver).within("20s");
 
         chaos.inject("kill: n2, for: 1m");

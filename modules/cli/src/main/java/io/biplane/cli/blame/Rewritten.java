@@ -147,7 +147,8 @@ record Rewritten(
                         .isEmpty()
                 && at(other)
                         .map(nanos -> nanos >= fromNanos && nanos < scenario.horizonNanos())
-                        .orElse(other.id().equals(other.group()));
+                        // A condition might have held in the past, which has to stay.
+                        .orElse(fromNanos == 0 && other.id().equals(other.group()));
     }
 
     /** The step with which a chain of {@code after} begins. */

@@ -87,4 +87,10 @@ record Confirming(
                         ? Confirmation.MISSING
                         : Confirmation.NOT_NEEDED);
     }
+
+    /** Whether a run is broken, and no other process has made it. */
+    static boolean isOwed(SwarmRun run) {
+        return run.verdict() == SwarmRun.Verdict.BROKEN
+                && run.confirmation() == Confirmation.MISSING;
+    }
 }

@@ -36,8 +36,8 @@ record Journal(Path path) {
         WholeFile.write(path, text);
     }
 
-    /** Adds a run. */
-    void add(SwarmRun run) throws IOException {
+    /** Adds a run; for any thread. */
+    synchronized void add(SwarmRun run) throws IOException {
         Files.writeString(
                 path, Json.write(run) + "\n", StandardCharsets.UTF_8, StandardOpenOption.APPEND);
     }

@@ -145,6 +145,7 @@ final class SwarmRunner {
             throws IOException {
         boolean isWhole = swarm.runs().size() == swarm.wanted()
                 && swarm.runs().stream().allMatch(run -> run.run().isPresent())
+                && !(isLate && swarm.runs().stream().anyMatch(Confirming::isOwed))
                 && !(flags.isGate() && (isLate || unrepeated(swarm) > 0));
         if (code == ExitCode.INTERRUPTED) {
             tell("go on with --resume " + ShellWord.of(journal.path().getParent()));
@@ -256,15 +257,15 @@ final class SwarmRunner {
         }
         Map<String, Integer> numbers = orders.numbers();
         ClassBudget classBudget = new ClassBudget(flags.classBudget());
-        Consumer<SwarmRun> note = run -> {
-            classBudget.ended(run);
+        Consumer<SwarmRun> count = classBudget::ended;
+        Consumer<SwarmRun> learn = run -> {
             if (flags.explores()) {
                 generations.ended(numbers.get(Orders.name(run.file(), run.seed())), run);
             }
         };
         for (SwarmRun run : plan.known()) {
             leases.end(numbers.get(Orders.name(run.file(), run.seed())));
-            note.accept(run);
+            count.andThen(learn).accept(run);
         }
 
         AtomicBoolean isBroken = new AtomicBoolean();
@@ -280,7 +281,10 @@ final class SwarmRunner {
         // First: it waits for the thread that warms up, beside which logging cannot be set up.
         ScenarioEngine engine = cost.of(environment.engine().get());
         try (Visitors visitors = new Visitors(
-                environment.err(), note.andThen(watch::received), watch::settle, isBroken)) {
+                environment.err(),
+                count.andThen(watch::received),
+                learn.andThen(watch::settle),
+                isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
             new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos())
                     .run(
@@ -290,7 +294,7 @@ final class SwarmRunner {
                                     generations.drawsOf(number)),
                             leases,
                             threads,
-                            note.andThen(watch::ended));
+                            count.andThen(learn).andThen(watch::ended));
             leases.awaitAll(isOver);
         }
         classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
@@ -447,7 +451,7 @@ final class SwarmRunner {
         }
 
         /** A worker's, which may have to wait behind the confirmations of others. */
-        synchronized void received(SwarmRun run) {
+        void received(SwarmRun run) {
             try {
                 journal.add(Confirming.putOff(run));
             } catch (IOException unwritable) {

@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
+
 /** Something that was begun by {@link Chaos}. */
 public interface Fault {
     /** Whether it is over: healed, or done. */
@@ -10,6 +12,8 @@ public interface Fault {
      * node that has ended itself meanwhile is started by {@link Chaos#healAll}. A fault that still
      * waits for the scenario's budget is given up. Time passes until a drain that is under way is
      * done, ten minutes at most.
+     *
+     * @throws TestMistake for a drain that has not begun
      */
     void heal();
 }

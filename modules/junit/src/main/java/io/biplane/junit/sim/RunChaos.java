@@ -47,7 +47,7 @@ final class RunChaos implements Chaos {
         if (!down.isEmpty()) {
             return new Down(
                     List.copyOf(down),
-                    Optional.of(new Lasting(id)).filter(own -> read.forNanos().isPresent()));
+                    Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(id, read.verb().facts().takesFor())
@@ -72,9 +72,15 @@ final class RunChaos implements Chaos {
         test.trace().begun().stream()
                 .filter(step -> step.forNanos().isPresent()
                         && LEAVING.contains(step.verb().effect()))
-                .filter(step -> test.run().window(step.id()).isPresent())
-                .forEach(step -> new Lasting(step.id()).heal());
+                .forEach(step -> release(step.id()));
         restart(node -> !node.isRunning());
+    }
+
+    /** Takes back what a step does to processes, unless its nodes are on their way back. */
+    private static void release(String step) {
+        if (RunningTest.here().run().keepsNode(step)) {
+            end("heal: " + step);
+        }
     }
 
     /**
@@ -169,16 +175,22 @@ final class RunChaos implements Chaos {
 
         @Override
         public void heal() {
-            if (!isOver() && isHealable) {
-                new Lasting(step).heal();
+            RunningTest test = RunningTest.here();
+            if (test.run().window(step).isEmpty()) {
+                if (!isHealable) {
+                    throw new TestMistake("the scenario's budget holds " + step + " back, and a"
+                            + " drain is not given up: heal what it waits for, and await its end");
+                }
+                end("heal: " + step);
                 return;
             }
-            RunningTest.here().runUntil(this::isOver, DRAIN_NANOS_MAX, LOOK_NANOS);
-            List<String> drained = RunningTest.here()
-                    .run()
-                    .window(step)
-                    .map(FaultWindow::machines)
-                    .orElse(List.of());
+            if (!isOver() && isHealable) {
+                release(step);
+                return;
+            }
+            test.runUntil(this::isOver, DRAIN_NANOS_MAX, LOOK_NANOS);
+            List<String> drained =
+                    test.run().window(step).map(FaultWindow::machines).orElse(List.of());
             restart(node ->
                     drained.contains(node.name()) && (!node.isRunning() || node.isDraining()));
         }
@@ -189,7 +201,7 @@ final class RunChaos implements Chaos {
      *
      * @param limited their step, if it has a {@code for}
      */
-    private record Down(List<String> names, Optional<Lasting> limited) implements Fault {
+    private record Down(List<String> names, Optional<String> limited) implements Fault {
         @Override
         public boolean isOver() {
             return nodes().filter(node -> names.contains(node.name())).allMatch(SimNode::isReady);
@@ -197,7 +209,7 @@ final class RunChaos implements Chaos {
 
         @Override
         public void heal() {
-            limited.ifPresent(Lasting::heal);
+            limited.ifPresent(RunChaos::release);
             restart(node -> names.contains(node.name()) && !node.isRunning());
         }
     }

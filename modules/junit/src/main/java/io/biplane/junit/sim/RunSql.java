@@ -30,7 +30,8 @@ record RunSql(String virtualCluster) implements Sql {
 
     /** How a statement starts that begins or ends a transaction. */
     private static final Pattern BORDER = Pattern.compile(
-            "\\s*(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\\b", Pattern.CASE_INSENSITIVE);
+            "\\s*(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\\b(?!\\s+TO\\b)",
+            Pattern.CASE_INSENSITIVE);
 
     /** Sends something to a node. */
     private interface Request {

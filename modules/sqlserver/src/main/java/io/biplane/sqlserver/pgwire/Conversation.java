@@ -135,6 +135,11 @@ public final class Conversation {
         }
     }
 
+    /** Whether it had a session, and that is over. */
+    public boolean hasLostSession() {
+        return sessionEnd.isPresent();
+    }
+
     /** The client is gone: nobody reads any more. */
     public void abandon() {
         phase = Over.INSTANCE;

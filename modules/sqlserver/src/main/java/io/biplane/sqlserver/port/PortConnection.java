@@ -137,7 +137,7 @@ final class PortConnection extends AbstractBehavior<PortConnection.Command> {
     }
 
     private Behavior<Command> onLoginLate() {
-        if (!link.hasSession()) {
+        if (!link.hasSession() && !conversation.hasLostSession()) {
             conversation.end(SqlError.of(
                     SqlState.QUERY_CANCELED, "canceling authentication due to timeout"));
         }

@@ -239,7 +239,7 @@ final class VariantRun implements AutoCloseable {
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);
         Timeline timeline = timeline(executor, targets, zero);
         stop.attempt(loads::start);
-        Driven driven = new Driven(zero, timeline, targets);
+        Driven driven = new Driven(zero, timeline, targets, executor);
         stop.attempt(() -> driver.drive(driven));
         long ended = driven.end();
         recorder.endAt(simulation().nowNanos());
@@ -349,6 +349,7 @@ final class VariantRun implements AutoCloseable {
         private final long zero;
         private final Timeline timeline;
         private final TargetResolver targets;
+        private final VerbExecutor executor;
         private final Optional<TraceReading> reading;
         private final List<Host> machines =
                 world.clusters().machines().stream().map(SimNode::host).toList();
@@ -358,7 +359,8 @@ final class VariantRun implements AutoCloseable {
         /** Whether it did not get as far as it was led. */
         private boolean isCutShort;
 
-        Driven(long zero, Timeline timeline, TargetResolver targets) {
+        Driven(long zero, Timeline timeline, TargetResolver targets, VerbExecutor executor) {
+            this.executor = executor;
             this.zero = zero;
             this.timeline = timeline;
             this.targets = targets;
@@ -389,6 +391,11 @@ final class VariantRun implements AutoCloseable {
             return timeline.windows().stream()
                     .filter(window -> window.step().equals(step))
                     .findFirst();
+        }
+
+        @Override
+        public boolean keepsNode(String step) {
+            return executor.keepsNode(step);
         }
 
         @Override

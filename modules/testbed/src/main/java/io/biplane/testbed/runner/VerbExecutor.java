@@ -315,6 +315,11 @@ final class VerbExecutor {
         startAll();
     }
 
+    /** Whether a step still keeps a node down or drained. */
+    boolean keepsNode(String stepId) {
+        return disruptions.keepsNode(step -> step.id().equals(stepId));
+    }
+
     private void startAll() {
         world.clusters().nodes().forEach(node -> {
             if (node.isRunning()) {

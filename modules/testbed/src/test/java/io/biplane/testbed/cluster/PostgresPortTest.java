@@ -256,7 +256,7 @@ class PostgresPortTest {
             slow.isReading = false;
             slow.send(PostgresMessages.query(
                     "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 500); COMMIT"));
-            test.runFor(2);
+            test.runFor(61); // beyond the limit of a login
 
             slow.isReading = true;
             slow.read(PortProtocol.WINDOW_BYTES);

@@ -33,6 +33,9 @@ public interface DrivenRun {
     /** When a step began and was over, by its id; empty while it has not begun. */
     Optional<FaultWindow> window(String step);
 
+    /** Whether a step, by its id, still keeps a node down or drained: a heal would start that. */
+    boolean keepsNode(String step);
+
     /** The nodes that are meant now, by name; empty when nobody has a role that is named. */
     List<String> nodes(List<Target> targets);
 

@@ -89,13 +89,19 @@ public final class Disruptions {
      * other step has had since.
      */
     public boolean end(Predicate<TimelineStep> isMeant) {
-        List<Disruption> meant = open.stream()
-                .filter(disruption -> isMeant.test(disruption.step))
-                .toList();
-        boolean isInForce = meant.stream()
+        boolean isInForce = keepsNode(isMeant);
+        meant(isMeant).forEach(Disruption::end);
+        return isInForce;
+    }
+
+    /** Whether one of some steps still has a node that no other step has had since. */
+    public boolean keepsNode(Predicate<TimelineStep> isMeant) {
+        return meant(isMeant).stream()
                 .flatMap(disruption -> disruption.nodes.stream())
                 .anyMatch(DisruptedNode::isKept);
-        meant.forEach(Disruption::end);
-        return isInForce;
+    }
+
+    private List<Disruption> meant(Predicate<TimelineStep> isMeant) {
+        return open.stream().filter(disruption -> isMeant.test(disruption.step)).toList();
     }
 }
