@@ -85,7 +85,8 @@ record Blame(
         Share first = moments.get(0).failed();
         if (isBound() && first.low() < BOUND_TO_AT_LEAST) {
             return first.count() + " of " + first.total() + " futures fail from the beginning,"
-                    + " which are too few to tell whether all would; try more --futures" + kept;
+                    + " which are too few to tell whether all would; try more --futures, or have biplane shrink find what it takes"
+                    + kept;
         }
         if (isBound() && keepsSteps) {
             return "with these steps it fails from the beginning" + kept;
