@@ -28,7 +28,7 @@ lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during bridge: { kv.unavailable: < 12s}
+  during bridge: { kv.unavailable: < 12s }
   within 4s of bridge: { kv.errors: 0 }
   as_written:
     during bridge: { leader_changed: < 20 }
