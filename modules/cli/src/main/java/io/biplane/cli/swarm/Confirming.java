@@ -32,7 +32,7 @@ record Confirming(
     /** The run with what the other process saw. */
     SwarmRun of(SwarmRun run) {
         if (run.verdict() != SwarmRun.Verdict.BROKEN) {
-            return run.confirmed(Confirmation.NOT_NEEDED);
+            return putOff(run);
         }
         List<String> all =
                 new ArrayList<>(List.of(run.file(), "--seed", String.valueOf(run.seed())));

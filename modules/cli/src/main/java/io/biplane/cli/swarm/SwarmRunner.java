@@ -263,9 +263,10 @@ final class SwarmRunner {
                 generations.ended(numbers.get(Orders.name(run.file(), run.seed())), run);
             }
         };
+        Consumer<SwarmRun> note = count.andThen(learn);
         for (SwarmRun run : plan.known()) {
             leases.end(numbers.get(Orders.name(run.file(), run.seed())));
-            count.andThen(learn).accept(run);
+            note.accept(run);
         }
 
         AtomicBoolean isBroken = new AtomicBoolean();
@@ -294,7 +295,7 @@ final class SwarmRunner {
                                     generations.drawsOf(number)),
                             leases,
                             threads,
-                            count.andThen(learn).andThen(watch::ended));
+                            note.andThen(watch::ended));
             leases.awaitAll(isOver);
         }
         classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -76,6 +77,28 @@ class SpoolTest {
         spool.removeRanOut();
 
         assertThat(new Spool(file).all()).isEqualTo(Map.of(place(0), held(10)));
+    }
+
+    /** Seen to fail: the run stayed under way, and the worker went on claiming it. */
+    @Test
+    @Timeout(60)
+    void an_error_in_a_run_is_the_failure_of_the_worker(@TempDir Path folder) throws Exception {
+        Error fatal = new OutOfMemoryError("planted");
+        CountDownLatch next = new CountDownLatch(1);
+        Simulator simulator = (order, job, isOver) -> {
+            if (job.number() == 0) {
+                throw fatal;
+            }
+            next.countDown();
+            return Optional.empty();
+        };
+        try (Runs runs = new Runs(simulator, new Spool(folder.resolve("spool")), 1)) {
+            runs.start(ORDER, new ToWorker.Job(0, 0, 10, List.of()));
+            runs.start(ORDER, new ToWorker.Job(1, 0, 11, List.of()));
+            next.await();
+
+            assertThat(runs.failure().map(Throwable::getCause)).contains(fatal);
+        }
     }
 
     private static Spool.Place place(int job) {

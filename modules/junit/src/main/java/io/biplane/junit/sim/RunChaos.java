@@ -2,6 +2,7 @@ package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
+import io.biplane.node.drain.DrainOptions;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -22,12 +23,6 @@ final class RunChaos implements Chaos {
     /** What takes a node out of service, at once or in its own time. */
     private static final Set<Effect> LEAVING =
             EnumSet.of(Effect.DRAINS, Effect.DRAINS_AND_ENDS, Effect.ENDS);
-
-    /** Source: the default of {@code cockroach node drain --drain-wait}. */
-    private static final long DRAIN_NANOS_MAX = 600_000_000_000L;
-
-    /** Our choice: finer than anything a report shows. */
-    private static final long LOOK_NANOS = 10_000_000L;
 
     @Override
     public Fault inject(String step) {
@@ -188,7 +183,8 @@ final class RunChaos implements Chaos {
                 release(step);
                 return;
             }
-            test.runUntil(this::isOver, DRAIN_NANOS_MAX, LOOK_NANOS);
+            test.runUntil(
+                    this::isOver, DrainOptions.DEFAULT.drainWait().toNanos(), RunClock.LOOK_NANOS);
             List<String> drained =
                     test.run().window(step).map(FaultWindow::machines).orElse(List.of());
             restart(node ->

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 /** The clock of the thread's run. */
 final class RunClock implements SimClock {
     /** As often as the interface says. */
-    private static final long LOOK_NANOS = 10_000_000L;
+    static final long LOOK_NANOS = 10_000_000L;
 
     @Override
     public Duration now() {

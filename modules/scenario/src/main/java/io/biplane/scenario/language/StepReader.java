@@ -1,5 +1,6 @@
 package io.biplane.scenario.language;
 
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -17,7 +18,8 @@ public final class StepReader {
             List.of("timeline", "expect", "compare", "faults", "omit", "from", "horizon", "strict");
 
     /** The longest there is: whoever types may go on behind the scenario's own. */
-    private static final String HORIZON = "horizon: 168h\n";
+    private static final String HORIZON =
+            "horizon: " + DurationText.print(DurationText.NANOS_MAX) + "\n";
 
     private final String source;
     private final String world;

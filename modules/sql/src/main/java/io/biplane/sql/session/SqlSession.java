@@ -34,6 +34,10 @@ public final class SqlSession {
     public static final SqlError CANCELED =
             SqlError.of(SqlState.QUERY_CANCELED, "query execution canceled");
 
+    /** What is answered when the session has ended. */
+    public static final SqlError CLOSED =
+            SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed");
+
     private final TenantSql server;
     private final SessionVariables variables;
     private final SettingStatements settings;
@@ -315,8 +319,7 @@ public final class SqlSession {
     private Promise<StatementResult> start(WorkCounters work, Start start) {
         Invariant.check(!isBusy, "a statement is running in this session");
         if (transaction.state() == SessionState.CLOSED) {
-            return Promise.ready(StatementResult.failed(
-                    SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed"), work));
+            return Promise.ready(StatementResult.failed(CLOSED, work));
         }
         isBusy = true;
         notices.clear();

@@ -9,6 +9,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
+import io.biplane.sql.session.SqlSession;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.pgwire.LoginRequest;
 import io.biplane.sqlserver.pgwire.NodePort;
@@ -108,8 +109,7 @@ final class SessionLink implements NodePort, SessionPort {
     @Override
     public Promise<CallReply> call(SessionCall call) {
         if (session.isEmpty()) {
-            return Promise.failed(
-                    SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed"));
+            return Promise.failed(SqlSession.CLOSED);
         }
         long requestId = calling.map(Call::requestId).orElse(0L) + 1;
         Promise<CallReply> reply = Promise.pending();

@@ -68,7 +68,7 @@ final class LapseReasons {
         if (isCut || isLosing && !isAlone) {
             return lost(gap, what, lost.get());
         }
-        if (isAlone && !others.isEmpty() || stopsHeartbeats(gap, out)) {
+        if (isAlone || stopsHeartbeats(gap, out)) {
             return unheard(gap, what, others);
         }
         Optional<Cause> clock = wrongClock(gap);

@@ -21,7 +21,7 @@ public final class DurationText {
     private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)([^0-9.]*)");
 
     /** Longest duration a scenario may name: ten virtual years would not fit a run; a day does. */
-    private static final long NANOS_MAX = 7L * 24 * 3_600_000_000_000L;
+    public static final long NANOS_MAX = 7L * 24 * 3_600_000_000_000L;
 
     private DurationText() {}
 

@@ -1,0 +1,50 @@
+package io.biplane.cli.swarm;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.biplane.clustered.lease.Leases;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.ScenarioEngine;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Phaser;
+import java.util.function.IntFunction;
+
+/** Threads of a swarm end together. */
+class WorkersTest {
+    /** Seen to fail: the first thread waited for ever for the run of the second. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void an_error_in_a_later_thread_ends_all() throws Exception {
+        ScenarioFile file = ScenarioFile.parse(
+                "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
+        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "build", List.of());
+        Error fatal = new OutOfMemoryError("planted");
+        Phaser both = new Phaser(2);
+        ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
+        IntFunction<Workers.Job> jobs = number -> {
+            long own = Thread.currentThread().getId();
+            threads.add(own);
+            both.arriveAndAwaitAdvance();
+            if (own == threads.last()) {
+                throw fatal;
+            }
+            return new Workers.Job(file.file(), number, List.of(), () -> header);
+        };
+        Leases leases = new Leases(2, Set.of());
+        leases.open(2);
+        ScenarioEngine crashing = (request, observer) -> {
+            throw new IllegalStateException("a result like any other");
+        };
+        Workers workers = new Workers(crashing, () -> false, () -> 0, 1);
+
+        assertThatThrownBy(() -> workers.run(jobs, leases, 2, run -> {})).isSameAs(fatal);
+    }
+}
