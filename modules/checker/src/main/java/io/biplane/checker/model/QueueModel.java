@@ -41,7 +41,10 @@ public final class QueueModel implements Model<QueueState> {
     @Override
     public Transition<QueueState> bind(Operation operation) throws ModelMismatchException {
         return switch (operation.f()) {
-            case "enqueue" -> state -> Optional.of(state.with(operation.input()));
+            case "enqueue" -> {
+                Object element = element(name(), operation);
+                yield state -> Optional.of(state.with(element));
+            }
             case "dequeue" -> {
                 if (!operation.isOk()) {
                     yield state -> unknownDequeue(state);
@@ -52,6 +55,15 @@ public final class QueueModel implements Model<QueueState> {
             }
             default -> throw new ModelMismatchException(name(), operation, "enqueue or dequeue");
         };
+    }
+
+    /** What an enqueue adds. Nobody could tell the dequeue of a null from one of nothing. */
+    static Object element(String model, Operation enqueue) throws ModelMismatchException {
+        if (enqueue.input() instanceof Nil) {
+            throw new ModelMismatchException(
+                    model, enqueue, "an element other than null, which stands for an empty queue");
+        }
+        return enqueue.input();
     }
 
     /**

@@ -49,7 +49,10 @@ public final class UnorderedQueueModel implements Model<BagState> {
     @Override
     public Transition<BagState> bind(Operation operation) throws ModelMismatchException {
         return switch (operation.f()) {
-            case "enqueue" -> state -> Optional.of(state.with(operation.input()));
+            case "enqueue" -> {
+                Object element = QueueModel.element(name(), operation);
+                yield state -> Optional.of(state.with(element));
+            }
             case "dequeue" -> {
                 if (!operation.isOk()) {
                     // It can wait until the queue has to be empty; then all that is left must go.

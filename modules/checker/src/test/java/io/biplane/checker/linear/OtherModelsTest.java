@@ -3,6 +3,7 @@ package io.biplane.checker.linear;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.checker.history.Nil;
+import io.biplane.checker.history.Operation;
 import io.biplane.checker.history.Whole;
 import io.biplane.checker.model.CounterModel;
 import io.biplane.checker.model.MapModel;
@@ -10,6 +11,7 @@ import io.biplane.checker.model.Model;
 import io.biplane.checker.model.QueueModel;
 import io.biplane.checker.model.RegisterModel;
 import io.biplane.checker.model.SetModel;
+import io.biplane.checker.model.UnorderedQueueModel;
 import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
 
@@ -169,6 +171,17 @@ class OtherModelsTest {
         assertThat(verdict.validity())
                 .as(verdict.toString())
                 .isEqualTo(isLinearizable ? Validity.VALID : Validity.INVALID);
+    }
+
+    @Test
+    void a_null_in_a_queue_is_refused_and_not_taken_for_an_empty_queue() throws Exception {
+        List<Operation> history = Histories.drawn("|-enqueue nil-| |-dequeue:nil-|");
+        for (Model<?> model : List.of(new QueueModel(), UnorderedQueueModel.of(List.of()))) {
+            Verdict verdict = LinearizabilityChecker.check(history, model, Limits.DEFAULT);
+
+            assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+            assertThat(verdict.summary()).contains("other than null");
+        }
     }
 
     @Test
