@@ -124,6 +124,16 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void a_range_that_is_not_there_is_a_mistake_and_no_range_without_a_leaseholder(
+            Cluster cluster, SimClock clock) {
+        clock.run("1s");
+
+        assertThat(cluster.hasLeaseholder("r1")).isTrue();
+        assertThatThrownBy(() -> cluster.hasLeaseholder("r999"))
+                .hasMessageContaining("there is no range r999");
+    }
+
+    @BiplaneTest(seeds = 1)
     @Nodes(4)
     @Tag("slow")
     void a_decommissioned_node_stays_down_when_all_is_healed(

@@ -1,9 +1,11 @@
 package io.biplane.junit.sim;
 
+import io.biplane.base.id.RangeId;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.ConditionText;
+import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.cluster.NodeStatus;
@@ -47,7 +49,17 @@ final class RunCluster implements Cluster {
         RunningTest test = RunningTest.here();
         List<Target> targets =
                 RunningTest.read(() -> test.steps().targets("leaseholder(" + range + ")"));
-        return test.run().isServed(((Target.OfRange) targets.get(0)).range());
+        RangeRef meant = ((Target.OfRange) targets.get(0)).range();
+        if (meant instanceof RangeRef.ById byId
+                && test.run()
+                        .clusters()
+                        .named(byId.cluster())
+                        .range(new RangeId(byId.rangeId()))
+                        .isEmpty()) {
+            throw new TestMistake(
+                    "there is no range " + range + "; name one by its table, as in main.kv/2");
+        }
+        return test.run().isServed(meant);
     }
 
     @Override
