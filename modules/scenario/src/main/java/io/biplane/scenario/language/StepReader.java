@@ -2,11 +2,16 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reads single steps of a timeline as a person types them while a scenario runs, by the language's
@@ -21,7 +26,11 @@ public final class StepReader {
     private static final String HORIZON =
             "horizon: " + DurationText.print(DurationText.NANOS_MAX) + "\n";
 
+    private static final Pattern HEAL =
+            Pattern.compile("heal:?\\s+(?:\\{\\s*step:\\s*)?([^\\s{},]+)\\s*}?");
+
     private final String source;
+    private final String scenario;
     private final String world;
     private final long seed;
     /** As typed, so that later ones can name them. */
@@ -37,6 +46,7 @@ public final class StepReader {
      */
     public StepReader(String source, String scenario, long seed) {
         this.source = source;
+        this.scenario = scenario;
         this.world = withoutStory(scenario);
         this.seed = seed;
     }
@@ -55,14 +65,38 @@ public final class StepReader {
     }
 
     /**
-     * One step. It is called {@code fault-1} and so on.
+     * One step. It is called {@code fault-1} and so on, unless a step of the scenario is; it may
+     * heal those, too.
      *
      * @param atNanos when it begins, since the run's zero; no earlier than the one before
      * @param typed {@code kill n2}, or as in a file: {@code isolate: { node: n1 }, for: 10s}
      * @throws InvalidScenario with what is wrong with it
      */
     public TimelineStep read(long atNanos, String typed) throws InvalidScenario {
-        return read("fault-" + (steps.size() + 1), atNanos, typed);
+        Scenario written = ScenarioFile.parse(source, scenario, Overrides.NONE)
+                .scenarios(seed)
+                .get(0);
+        String id = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> "fault-" + number)
+                .filter(name -> written.steps(name).isEmpty())
+                .skip(steps.size())
+                .findFirst()
+                .orElseThrow();
+        String bare = typed.strip().replaceFirst("^\\{(.*)}$", "$1").strip();
+        Matcher heal = HEAL.matcher(bare);
+        if (heal.matches()
+                && written.timeline().stream().anyMatch(step -> step.isCalled(heal.group(1)))) {
+            // The steps of the scenario are not among those that it is read behind.
+            TimelineStep all = read(id, atNanos, "heal");
+            return new TimelineStep(
+                    id,
+                    id,
+                    all.trigger(),
+                    new Remedy.Heal(Optional.of(heal.group(1))),
+                    all.forNanos(),
+                    all.position());
+        }
+        return read(id, atNanos, bare);
     }
 
     /**

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.List;
 import java.util.Optional;
 
 /** Steps that a person types while a scenario runs. */
@@ -70,6 +71,18 @@ class StepReaderTest {
         assertThat(steps.read(0, "heal fault-1").verb())
                 .isEqualTo(new Remedy.Heal(Optional.of("fault-1")));
         assertThat(steps.read(0, "pause n2").id()).isEqualTo("fault-3");
+    }
+
+    @Test
+    void steps_of_the_file_keep_their_ids_and_can_be_healed() throws InvalidScenario {
+        StepReader reader = reader(SCENARIO.replace("kill: n1", "id: fault-2, kill: n1"), 0);
+
+        assertThat(reader.read(0, "pause n2").id()).isEqualTo("fault-1");
+        assertThat(reader.read(0, "{ pause: n3, for: 1s }").id()).isEqualTo("fault-3");
+        for (String typed : List.of("heal fault-2", "heal: { step: fault-2 }")) {
+            assertThat(reader.read(0, typed).verb())
+                    .isEqualTo(new Remedy.Heal(Optional.of("fault-2")));
+        }
     }
 
     @Test
