@@ -36,7 +36,10 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
         print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
         "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm" flags (NF > 3 ? " --draws-of " $4 : "") }'
     tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 { print $3 }' | sort -u | while IFS= read -r file; do
-        [ -f "$file" ] || echo "::warning::the corpus has seeds of $file, which is not there; they are run with the other files"
+        why="is not there"
+        [ ! -f "$file" ] || why="is not among the scenarios"
+        printf '%s\n' "$@" | sed 's|^\./||' | grep -Fqx -- "${file#./}" ||
+            echo "::warning::the corpus has seeds of $file, which $why; they are run with the other files"
     done
 fi
 
@@ -81,6 +84,8 @@ if [ -z "$seeds" ] && [ -s "$CORPUS" ] && grep -q '^[0-9]' "$CORPUS"; then
     output seeds-run 0
     case $FAIL_ON in broken | never) exit 0 ;; *) exit 3 ;; esac
 elif [ -z "$seeds" ]; then
+    # No file is made until a seed has failed; but its name may be mistyped, too.
+    [ -f "$CORPUS" ] || echo "::warning::there is no file $CORPUS: no seed has failed so far, or the corpus has another name"
     echo "::notice::there is no seed in the corpus yet, so nothing was replayed"
     output verdict held
     output seeds-run 0

@@ -132,6 +132,30 @@ class UsageTest {
     }
 
     @Test
+    void when_severalFilesAreRun_then_theyShareTheAnnotationsThatAreShown(@TempDir Path folder)
+            throws Exception {
+        String text = """
+                scenario: six bounds are broken
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                warmup: 0s
+                horizon: 1s
+                expect:
+                  overall: { kv.p50: < 1us, kv.p90: < 1us, kv.p95: < 1us }
+                  for main: { kv.p99: < 1us, kv.max: < 1us, kv.mean: < 1us }
+                """;
+        Path first = Files.writeString(folder.resolve("a.yaml"), text);
+        Path second = Files.writeString(folder.resolve("b.yaml"), text);
+        session.with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        assertThat(session.run("run", "--annotate", "github", "" + first, "" + second))
+                .isEqualTo(1);
+        assertThat(session.out().lines().filter(line -> line.startsWith("::error")))
+                .hasSize(10)
+                .endsWith("::error::3 more in this step's log");
+    }
+
+    @Test
     void when_aFlagDoesNotFitTheScenario_then_itIsShownLikeAMistakeInTheFile() {
         assertThat(session.run("lint", "--duration", "30", DRAIN)).isEqualTo(4);
         assertThat(session.err()).contains("command line:1:1: '30' has no unit", "--duration 30");

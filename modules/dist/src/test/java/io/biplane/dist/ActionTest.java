@@ -169,6 +169,27 @@ class ActionTest {
     }
 
     @Test
+    void when_theCorpusOrItsFilesAreNotThoseThatAreNamed_then_thatIsAWarning() throws Exception {
+        assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").log())
+                .contains("::warning::there is no file seeds.tsv");
+        Files.writeString(
+                action.workspace().resolve("seeds.tsv"),
+                "7\tx\tscenarios/a.yaml\n8\tx\tscenarios/b.yaml\n");
+
+        assertThat(run(
+                                0,
+                                "mode",
+                                "replay",
+                                "corpus",
+                                "seeds.tsv",
+                                "scenarios",
+                                "./scenarios/b.yaml")
+                        .log())
+                .contains("seeds of scenarios/a.yaml, which is not among the scenarios")
+                .doesNotContain("seeds of scenarios/b.yaml");
+    }
+
+    @Test
     void when_linesOfTheCorpusAreOfOtherRuns_then_thatIsSaid() throws Exception {
         Files.writeString(
                 action.workspace().resolve("seeds.tsv"),

@@ -104,10 +104,13 @@ final class RunCommand implements Callable<Integer> {
                 codes.add(Problems.refuse(drawn, environment, consoleFlags));
             }
             if (environment.interruption().isRequested()) {
-                return ExitCode.INTERRUPTED.number();
+                break;
             }
         }
-        return ExitCode.worst(codes).number();
+        if (scenarios.size() > 1) {
+            runner.annotate();
+        }
+        return worst(codes);
     }
 
     private int runOnce(List<ScenarioFile> scenarios) {
@@ -117,9 +120,19 @@ final class RunCommand implements Callable<Integer> {
         for (ScenarioFile scenario : scenarios) {
             codes.add(ExitCode.of(runner.run(scenario, scenarioFlags.again())));
             if (environment.interruption().isRequested()) {
-                return ExitCode.INTERRUPTED.number();
+                break;
             }
         }
-        return ExitCode.worst(codes).number();
+        if (scenarios.size() > 1) {
+            runner.annotate();
+        }
+        return worst(codes);
+    }
+
+    private int worst(List<ExitCode> codes) {
+        return (environment.interruption().isRequested()
+                        ? ExitCode.INTERRUPTED
+                        : ExitCode.worst(codes))
+                .number();
     }
 }

@@ -51,6 +51,7 @@ final class ScenarioRunner {
     private final ConsoleFlags consoleFlags;
     private final Style style;
     private final boolean isAlone;
+    private final Annotations.OfFiles annotations = new Annotations.OfFiles();
     private final Checkpoints checkpoints = new Checkpoints();
 
     /**
@@ -227,7 +228,10 @@ final class ScenarioRunner {
             }
         }
         if (consoleFlags.isAnnotating()) {
-            CodeHost.tell(Annotations.of(result), environment, console::line);
+            annotations.add(result);
+            if (isAlone) {
+                annotate();
+            }
         }
     }
 
@@ -244,5 +248,12 @@ final class ScenarioRunner {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** Tells a code host what all files have broken; a file that runs alone does so itself. */
+    void annotate() {
+        CodeHost.tell(
+                annotations.sorted(), environment, line -> environment.out().print(line + "\n"));
+        environment.out().flush();
     }
 }

@@ -39,6 +39,7 @@ public final class SweepRunner {
     private final Style style;
     private final boolean isAnnotating;
     private final boolean isAlone;
+    private final Annotations.OfFiles annotations = new Annotations.OfFiles();
 
     /**
      * A runner for some seeds.
@@ -160,7 +161,10 @@ public final class SweepRunner {
         Path report = folder.told(SweepFiles.PAGE, isAlone);
         console.end(sweep, Optional.of(report.toString()), wallNanos);
         if (isAnnotating) {
-            CodeHost.tell(Annotations.of(sweep), environment, console::line);
+            annotations.add(sweep);
+            if (isAlone) {
+                annotate();
+            }
         }
     }
 
@@ -173,5 +177,12 @@ public final class SweepRunner {
                     case CRASHED -> ExitCode.INTERNAL;
                 })
                 .toList());
+    }
+
+    /** Tells a code host what all files have broken; a file that runs alone does so itself. */
+    public void annotate() {
+        CodeHost.tell(
+                annotations.sorted(), environment, line -> environment.out().print(line + "\n"));
+        environment.out().flush();
     }
 }

@@ -71,26 +71,36 @@ public final class Annotations {
 
     private Annotations() {}
 
-    /** One for each expectation that a variant broke. */
-    public static List<Annotation> of(RunResult result) {
-        List<Found> found = new ArrayList<>();
-        for (VariantResult variant : result.variants()) {
-            Annotations ofVariant = new Annotations();
-            ofVariant.add(variant.findings().checks(), variant.findings().thresholds(), "");
-            found.addAll(ofVariant.found(1));
+    /** Those of the files of one command, which share what a code host shows. */
+    public static final class OfFiles {
+        private final List<Ranked> all = new ArrayList<>();
+
+        private record Ranked(Found found, Annotation annotation) {}
+
+        /** One for each expectation that a variant broke. */
+        public void add(RunResult result) {
+            for (VariantResult variant : result.variants()) {
+                Annotations ofVariant = new Annotations();
+                ofVariant.add(variant.findings().checks(), variant.findings().thresholds(), "");
+                ofVariant.found(1).forEach(found -> all.add(new Ranked(found, found.alone())));
+            }
         }
-        return found.stream().sorted(MOST_RELEVANT_FIRST).map(Found::alone).toList();
+
+        /** One for each expectation that was broken with some seeds. */
+        public void add(Sweep sweep) {
+            found(sweep).forEach(found -> all.add(new Ranked(found, found.counted())));
+        }
+
+        /** All so far, the most relevant first. */
+        public List<Annotation> sorted() {
+            return all.stream()
+                    .sorted(Comparator.comparing(Ranked::found, MOST_RELEVANT_FIRST))
+                    .map(Ranked::annotation)
+                    .toList();
+        }
     }
 
-    /** One for each expectation that was broken with some seeds. */
-    public static List<Annotation> of(Sweep sweep) {
-        return found(sweep).stream()
-                .sorted(MOST_RELEVANT_FIRST)
-                .map(Found::counted)
-                .toList();
-    }
-
-    /** The same over all files. */
+    /** One for each expectation of each file that was broken with some seeds. */
     public static List<Annotation> of(Swarm swarm) {
         Stream<Annotation> diverged = swarm.diverged().stream()
                 .limit(1)

@@ -51,7 +51,7 @@ class AnnotationsTest {
     void when_manySeedsFail_then_crashesGoBeforeChecksBeforeBounds_andOfThoseTheFrequent() {
         List<SeedRun> runs =
                 List.of(broken(1), broken(2, RARE), broken(3, OFTEN), broken(4, OFTEN), crashed(5));
-        assertThat(brief(Annotations.of(new Sweep(header("a.yaml"), "1..5", 5, runs))))
+        assertThat(brief(of(new Sweep(header("a.yaml"), "1..5", 5, runs))))
                 .containsExactly(
                         "Safety: two leaders: broken with 1 of 5 runs",
                         "often: broken with 2 of 5 runs",
@@ -65,7 +65,7 @@ class AnnotationsTest {
         CheckResult absent = check("snapshot", CheckResult.Kind.SOMETIMES);
         CheckResult step = check("drain", CheckResult.Kind.STEP);
         List<SeedRun> runs = List.of(broken(1, absent, step), broken(2, absent, step, RARE));
-        assertThat(brief(Annotations.of(new Sweep(header("a.yaml"), "1..2", 2, runs))))
+        assertThat(brief(of(new Sweep(header("a.yaml"), "1..2", 2, runs))))
                 .containsExactly(
                         "rare: broken with 1 of 2 runs",
                         "drain: broken with 2 of 2 runs",
@@ -154,5 +154,11 @@ class AnnotationsTest {
                 Optional.empty(),
                 "not so",
                 new SourcePosition("a.yaml", 9, 1, ""));
+    }
+
+    private static List<Annotation> of(Sweep sweep) {
+        Annotations.OfFiles annotations = new Annotations.OfFiles();
+        annotations.add(sweep);
+        return annotations.sorted();
     }
 }
