@@ -56,7 +56,7 @@ class ShrinkTest {
         assertThat(session.out())
                 .startsWith("kv.unavailable < 2s with 1 operation, 1 step, ")
                 .contains("was 160 operations, 5 steps, 8.0 s")
-                .containsSubsequence("still: n1 stands still", "'s write is due", "Why: ");
+                .containsSubsequence("still: n1 stands still", "'s read is due", "Why: ");
         assertThat(Files.readString(out))
                 .startsWith("# Shrunk by biplane: kv.unavailable < 2s with 1 operation, 1 step, ")
                 .contains("id: still", "biplane replay " + out + " --seed 1")
@@ -65,6 +65,45 @@ class ShrinkTest {
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
         assertThat(replay.run("replay", out.toString())).isEqualTo(1);
         assertThat(replay.out()).contains("kv.unavailable < 2s");
+    }
+
+    /** Without those who were served, the one client of the node that is cut off would do. */
+    @Test
+    @Tag("slow")
+    void a_time_in_which_nobody_is_served_keeps_the_fault_that_made_it() throws Exception {
+        assertThat(shrunk("""
+                scenario: one fault befalls a client, another all
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 4, rate: 12/s } }
+                timeline:
+                  - { at: 1s, id: harmless, isolate: n1, for: 14s }
+                  - { at: 20s, id: outage, pause: [n1, n2, n3], for: 8s }
+                horizon: 34s
+                expect: { overall: { kv.unavailable: < 7.5s } }
+                """)).contains("id: outage").doesNotContain("id: harmless");
+    }
+
+    @Test
+    void of_what_is_compared_only_that_stays_which_the_broken_bound_names() throws Exception {
+        assertThat(shrunk("""
+                scenario: two keys are compared
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, id: other, pause: n1, for: 200ms }]
+                compare: { load.kv.keys: [10, 20], timeline.other.for: [100ms, 200ms] }
+                warmup: 0s
+                horizon: 2s
+                expect: { overall with keys=10: { kv.max: < 1us } }
+                """)).contains("load.kv.keys").doesNotContain("other");
+    }
+
+    private String shrunk(String scenario) throws Exception {
+        Path file = Files.writeString(folder.resolve("given.yaml"), scenario);
+        Path out = folder.resolve("small.yaml");
+        Session session = new Session();
+        int code = session.run("shrink", file.toString(), "--seed", "1", "--out", out.toString());
+        assertThat(code).as(session.out() + session.err()).isZero();
+        return Files.readString(out).replaceAll("(?m)^#.*", "");
     }
 
     /** As an open one it would queue, and might break the bound for that alone. */

@@ -5,6 +5,7 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.KeyPath;
@@ -31,7 +32,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A run that fails, as it was found.
@@ -155,14 +158,24 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         plain = Overlay.without(plain, ScenarioKeys.FAULTS.name());
         plain = Overlay.without(plain, ScenarioKeys.OMIT.name());
         plain = Overlay.without(plain, ScenarioKeys.DESCRIPTION.name());
-        if (!failure.name().contains(" with ")) {
-            for (Variant.Choice choice : scenario.variant().choices()) {
+        for (Variant.Choice choice : scenario.variant().choices()) {
+            if (bounds().noneMatch(
+                            bound -> bound.scope().variant().equals(Optional.of(choice.label())))) {
                 Tree value = chosen(tree.at(COMPARE, choice.path()).orElseThrow(), choice);
                 plain = KeyPath.parse(choice.path()).set(plain, value).orElse(plain);
+                plain = Overlay.without(plain, List.of(COMPARE, choice.path()));
             }
+        }
+        if (plain.at(COMPARE).map(Tree::keys).orElse(List.of()).isEmpty()) {
             plain = Overlay.without(plain, COMPARE);
         }
         return Expected.only(plain, failure, judge);
+    }
+
+    /** The bounds that the failure is about. */
+    private Stream<Threshold> bounds() {
+        return scenario.expectations().thresholds().stream()
+                .filter(bound -> bound.text().equals(failure.name()));
     }
 
     /**
@@ -178,10 +191,20 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
      * picked one by one, the bad ones alone would break any bound.
      */
     boolean isOfMany() {
-        return scenario.expectations().thresholds().stream()
-                .filter(threshold -> threshold.text().equals(failure.name()))
-                .anyMatch(threshold -> threshold.metric() instanceof Metric.OfLoad ofLoad
-                        && OF_MANY.contains(ofLoad.metric()));
+        return isOf(OF_MANY::contains);
+    }
+
+    /**
+     * Whether the failure is that nobody was served for a time: without those who were, a fault
+     * that has befallen a single client would do.
+     */
+    boolean isOfSilence() {
+        return isOf(LoadMetric.UNAVAILABLE::equals);
+    }
+
+    private boolean isOf(Predicate<LoadMetric> isMeant) {
+        return bounds().anyMatch(bound ->
+                bound.metric() instanceof Metric.OfLoad ofLoad && isMeant.test(ofLoad.metric()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
@@ -13,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what a scenario expects that a failure breaks. Expectations change nothing in a run. */
+/**
+ * Finds what a scenario expects that a failure breaks. Expectations change nothing in a run, but
+ * that one of them has an invariant watched.
+ */
 final class Expected {
-    private static final String EXPECT = ScenarioKeys.EXPECT.name();
+    static final String EXPECT = ScenarioKeys.EXPECT.name();
 
     private Expected() {}
 
@@ -43,7 +47,10 @@ final class Expected {
             case THRESHOLD ->
                 expectations.thresholds().stream()
                         .anyMatch(threshold -> threshold.text().equals(failure.name()));
-            case INVARIANT, EXCEPTION, STEP, ABSENCE -> false;
+            case INVARIANT ->
+                expectations.always().stream()
+                        .anyMatch(check -> check.kind() == Check.Kind.EFFECTIVE_SETTINGS);
+            case EXCEPTION, STEP, ABSENCE -> false;
         };
     }
 

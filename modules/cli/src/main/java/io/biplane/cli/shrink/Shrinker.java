@@ -36,7 +36,7 @@ final class Shrinker {
     private final Trials trials;
     private final Consumer<Tree> smaller;
     /** Ids of steps that stay whatever is tried. */
-    private final List<String> statements = new ArrayList<>();
+    private final List<String> fixed = new ArrayList<>();
 
     /** The smallest file so far that fails as wanted. */
     private Tree best;
@@ -60,28 +60,63 @@ final class Shrinker {
      * @param baseline how the file given failed
      */
     Tree shrink(Baseline baseline) {
-        statements.addAll(baseline.demandedOf());
+        fixed.addAll(baseline.demandedOf());
         Tree plain = baseline.plain(judge);
-        Tree cut = Cuts.until(plain, baseline.endNanos());
-        Tree named = DrawnNodes.written(plain, baseline, judge);
-        if (!boldly(named, baseline.endNanos()) && !named.equals(plain)) {
-            boldly(plain, baseline.endNanos());
-        }
+        begin(plain, baseline);
+        Tree loaded = Cuts.until(plain, baseline.endNanos());
         do {
-            for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
-                before = text(best);
-                steps();
-                evenLatencies();
-                points();
-                details();
-                if (!baseline.isOfMany()) {
-                    shorterRun(baseline.failure());
-                    openLoads(baseline.failure());
-                    operations();
-                    shorterSteps();
-                }
+            do {
+                leaveOutAll(baseline);
+            } while (fewerStepsWithMoreLoad(loaded));
+        } while (fewerStepsOnceTidied(baseline));
+        if (baseline.failure().kind().endsRun()) {
+            horizonBehindTheStop();
+        }
+        return best;
+    }
+
+    private void begin(Tree plain, Baseline baseline) {
+        long endNanos = baseline.endNanos();
+        Tree named = DrawnNodes.written(plain, baseline, judge);
+        if (baseline.isOfSilence()) {
+            // Steps are judged with all operations, and stay then.
+            firstOf(Stream.of(named, plain)
+                    .flatMap(file -> Stream.of(Cuts.until(file, endNanos), file))
+                    .toList());
+            steps();
+            fixed.addAll(Cuts.ids(best));
+            boldly(best, endNanos);
+        } else if (!boldly(named, endNanos) && !named.equals(plain)) {
+            boldly(plain, endNanos);
+        }
+        if (baseline.failure().kind().endsRun() && best.at(Expected.EXPECT).isPresent()) {
+            firstOf(List.of(Overlay.without(best, Expected.EXPECT)));
+        }
+    }
+
+    private void leaveOutAll(Baseline baseline) {
+        for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
+            before = text(best);
+            steps();
+            evenLatencies();
+            points();
+            details();
+            if (!baseline.isOfMany()) {
+                shorterRun(baseline.failure());
+                openLoads(baseline.failure());
+                operations();
+                shorterSteps();
             }
-        } while (fewerStepsWithMoreLoad(cut));
+        }
+    }
+
+    /**
+     * Names nodes, takes idle time out and lowers numbers. That makes another run, which may need
+     * fewer steps.
+     *
+     * @return whether a step went
+     */
+    private boolean fewerStepsOnceTidied(Baseline baseline) {
         certainNodes();
         // A bound, or what a step demands, would be broken by coming too early alone.
         if (baseline.failure().kind().compareTo(FailureClass.Kind.CHECK) <= 0 && soonerSteps()) {
@@ -92,10 +127,9 @@ final class Shrinker {
         if (!baseline.isOfMany()) {
             fewer(() -> Counts.ofLoads(best, scenario()));
         }
-        if (baseline.failure().kind().endsRun()) {
-            horizonBehindTheStop();
-        }
-        return best;
+        int stepCount = Cuts.steps(best).size();
+        steps();
+        return Cuts.steps(best).size() < stepCount;
     }
 
     /** Whether it fails: without load, with little of it, until an instant, or as it is. */
@@ -135,11 +169,9 @@ final class Shrinker {
         Tree thin = file;
         for (LoadSpec load : judge.read(text(file)).map(Scenario::loads).orElse(List.of())) {
             List<Operation> all = Size.operations(load, load.arrivals().untilNanos());
-            List<Operation> kept = IntStream.range(0, all.size())
-                    .filter(i -> i % every == every / 2)
-                    .mapToObj(all::get)
-                    .toList();
-            thin = all.isEmpty() ? thin : Cuts.only(thin, load.name(), kept);
+            thin = all.isEmpty()
+                    ? thin
+                    : Cuts.only(thin, load.name(), Size.sample(load, all, every));
         }
         return thin;
     }
@@ -151,7 +183,7 @@ final class Shrinker {
     /** Goes on with the first that fails as wanted. */
     private OptionalInt firstOf(List<Tree> candidates) {
         List<Integer> places = IntStream.range(0, candidates.size())
-                .filter(place -> hasStatements(candidates.get(place)))
+                .filter(place -> hasFixedSteps(candidates.get(place)))
                 .boxed()
                 .toList();
         OptionalInt failing = trials
@@ -168,8 +200,8 @@ final class Shrinker {
         return failing;
     }
 
-    private boolean hasStatements(Tree file) {
-        return Cuts.ids(file).containsAll(statements);
+    private boolean hasFixedSteps(Tree file) {
+        return Cuts.ids(file).containsAll(fixed);
     }
 
     /**
@@ -196,7 +228,7 @@ final class Shrinker {
     private boolean fewerStepsWithMoreLoad(Tree loaded) {
         List<Tree> steps = Cuts.steps(best);
         Optional<Tree> load = loaded.at(Cuts.LOAD);
-        if (steps.size() < 2 || load.isEmpty() || best.at(Cuts.LOAD).isEmpty()) {
+        if (steps.size() < 2 || load.isEmpty()) {
             return false;
         }
         Tree busy = Cuts.until(
@@ -208,7 +240,11 @@ final class Shrinker {
             rest.remove(step);
             candidates.add(Cuts.withSteps(busy, Cuts.steps(Cuts.keeping(best, rest))));
         }
-        return firstOf(candidates).isPresent();
+        boolean hasFewer = firstOf(candidates).isPresent();
+        if (hasFewer) {
+            boldly(best, scenario().horizonNanos());
+        }
+        return hasFewer;
     }
 
     /** Keys that a file may have and need not. */

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.cli.threads.VariantThreads;
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
@@ -423,5 +426,56 @@ class ShrinkerTest {
                 .extracting(FailureClass::toString)
                 .containsExactly("a write is lost");
         assertThat(shrunk.trials().others().values()).allMatch(text -> text.contains("apart"));
+    }
+
+    @Test
+    void a_sample_of_operations_has_some_of_each_client() throws Exception {
+        Scenario scenario = ScenarioFile.parse("ten.yaml", FILE, Overrides.NONE)
+                .scenarios(1)
+                .get(0);
+        LoadSpec load = scenario.load("kv").orElseThrow();
+        List<Operation> all = Size.operations(load, scenario.horizonNanos());
+
+        for (int every : List.of(4, 16, 64)) {
+            assertThat(Size.sample(load, all, every))
+                    .extracting(Operation::client)
+                    .contains(1, 2, 3, 4);
+        }
+    }
+
+    /** Its invariant is watched only where it is expected. */
+    @Test
+    void effective_settings_stays_expected_for_a_failure_that_needs_it() throws Exception {
+        String file = FILE.replace("no_lost_writes(kv)", "no_lost_writes(kv), effective_settings");
+        Predicate<Scenario> isWatched = scenario -> scenario.expectations().always().stream()
+                .anyMatch(check -> check.kind() == Check.Kind.EFFECTIVE_SETTINGS);
+
+        assertThat(shrink(engine(isWatched, any -> false), 1, file).text())
+                .contains("effective_settings")
+                .doesNotContain("no_lost_writes");
+        assertThat(shrink(engine(any -> true, any -> false), 1, file).text())
+                .doesNotContain("effective_settings");
+    }
+
+    @Test
+    void a_step_goes_that_only_the_run_with_more_nodes_needed() throws Exception {
+        Predicate<Scenario> fails = scenario -> {
+            int nodes = scenario.clusters().get(0).founders().size();
+            return has(scenario, "moved") && nodes >= 4 && (nodes == 4 || has(scenario, "apart"));
+        };
+
+        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline())
+                .extracting(TimelineStep::id)
+                .containsExactly("moved");
+    }
+
+    @Test
+    void a_step_goes_that_only_the_run_without_load_needed() throws Exception {
+        Predicate<Scenario> fails = scenario -> has(scenario, "still")
+                && (has(scenario, "apart") || scenario.load("kv").isPresent());
+
+        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline())
+                .extracting(TimelineStep::id)
+                .containsExactly("still");
     }
 }

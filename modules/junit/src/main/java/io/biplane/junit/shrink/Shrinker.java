@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Looks for the smallest part of a test's run that still fails: first without most of what there
@@ -128,13 +127,7 @@ public final class Shrinker {
             List<Operation> all = best.course().operations(load.name());
             firstOf(THINNED.stream()
                     .filter(every -> all.size() > every)
-                    .map(every -> best.part()
-                            .with(
-                                    load.name(),
-                                    IntStream.range(0, all.size())
-                                            .filter(i -> i % every == every / 2)
-                                            .mapToObj(all::get)
-                                            .toList()))
+                    .map(every -> best.part().with(load.name(), Size.sample(load, all, every)))
                     .toList());
         }
     }

@@ -8,10 +8,12 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.runner.Translation;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * How much there is in a failing run.
@@ -72,6 +74,25 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
         }
         due.sort(Comparator.comparingLong(Operation::number).thenComparing(Operation::client));
         return due;
+    }
+
+    /**
+     * About one of so many operations, even over time and over clients.
+     *
+     * @param due in the order they are due, which goes round the clients
+     * @param every 1 or more
+     */
+    public static List<Operation> sample(LoadSpec load, List<Operation> due, int every) {
+        int stride = IntStream.iterate(every, next -> next + 1)
+                .filter(next -> BigInteger.valueOf(next)
+                        .gcd(BigInteger.valueOf(load.clients()))
+                        .equals(BigInteger.ONE))
+                .findFirst()
+                .orElseThrow();
+        return IntStream.range(0, due.size())
+                .filter(i -> i % stride == every / 2)
+                .mapToObj(due::get)
+                .toList();
     }
 
     /** An operation of an open load that comes after all that are due. */
