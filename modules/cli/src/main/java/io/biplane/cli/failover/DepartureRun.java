@@ -208,7 +208,7 @@ final class DepartureRun implements RunObserver {
                     .mapToLong(RawSample::responseNanos)
                     .sorted()
                     .toArray();
-            LatencySummary answers = LatencySummary.ofFew(nanos, nanos.length);
+            LatencySummary answers = LatencySummary.of(nanos, nanos.length);
             if (answers.count() > 0) {
                 String of = "since " + TimeAxis.seconds(from);
                 felt.get(Felt.P99).add(new Phase.Sample(seed, of, answers.p99Nanos()));

@@ -35,8 +35,8 @@ import java.util.regex.Pattern;
  * plain on purpose.
  */
 final class SummaryOracle {
-    /** Histograms keep three digits. */
-    private static final double PRECISION = 1.0 / 500;
+    /** Means and ratios are rounded. */
+    private static final double PRECISION = 1e-5;
 
     private static final List<String> PROCESS_ENDS =
             List.of("fault.host.kill", "fault.host.power_off", "fault.host.exit");

@@ -47,6 +47,9 @@ public final class SimDisk {
     /** Syncs that are not over, oldest first. */
     private final ArrayDeque<AskedSync> asked = new ArrayDeque<>();
 
+    /** Those that the device has taken in, in the order in which they complete. */
+    private final ArrayDeque<Sync> syncing = new ArrayDeque<>();
+
     /** The disk's own speed, without any fault. */
     private DeviceSpec device;
     /** The disk's own, without any fault. */
@@ -59,8 +62,6 @@ public final class SimDisk {
     private long changeCount;
     /** Changes that left {@link #unsynced} at its old end since the disk was made. */
     private long durableCount;
-    /** When the latest sync asked for completes. */
-    private long lastSyncAtNanos;
     /** Raised by a power loss: syncs begun before it never complete. */
     private int powerCycle;
 
@@ -181,11 +182,39 @@ public final class SimDisk {
      * for.
      */
     private final class Sync extends Operation {
+        /** When the device gets to it. */
+        private long takenAtNanos;
+
+        /** When it would complete if no other were ahead of it. */
+        private long ownAtNanos;
+
+        private long atNanos;
+
         @Override
         void begin() {
-            long at = queue.takeSync(loop.nowNanos(), device) + drawLatency();
-            lastSyncAtNanos = Math.max(at, lastSyncAtNanos);
-            loop.at(lastSyncAtNanos, this);
+            takenAtNanos = queue.takeSync(loop.nowNanos(), device);
+            ownAtNanos = takenAtNanos + drawLatency();
+            getInLine();
+        }
+
+        private void getInLine() {
+            atNanos = Math.max(ownAtNanos, syncing.isEmpty() ? 0 : syncing.peekLast().atNanos);
+            syncing.addLast(this);
+            loop.at(atNanos, this);
+        }
+
+        /** What is left of it takes no longer than a sync that is asked for now. */
+        void hurry() {
+            loop.cancel(this);
+            ownAtNanos =
+                    Math.min(ownAtNanos, Math.max(takenAtNanos, loop.nowNanos()) + drawLatency());
+            getInLine();
+        }
+
+        @Override
+        public void fire() {
+            syncing.remove(this);
+            super.fire();
         }
 
         @Override
@@ -235,10 +264,7 @@ public final class SimDisk {
      * volume's stays, drawn for each alone, and of its next one perhaps a part.
      */
     public void powerLost() {
-        powerCycle++;
-        held.clear();
-        asked.clear();
-        queue.clear(loop.nowNanos());
+        forgetOperations();
         Map<String, Integer> toUndo = drawLosses();
         int kept = 0;
         int undone = 0;
@@ -258,7 +284,6 @@ public final class SimDisk {
             undone++;
         }
         durableCount = changeCount;
-        lastSyncAtNanos = 0;
         note("disk.power_loss", undone + " changes undone, " + kept + " torn in");
         if (kept > 0 && undone > 0) {
             note("disk.partly_written", kept + " of " + (kept + undone) + " changes");
@@ -281,9 +306,15 @@ public final class SimDisk {
         unsynced.clear();
         durableCount = changeCount;
         usedBytes = 0;
-        queue.clear(loop.nowNanos());
-        asked.clear();
+        forgetOperations();
+    }
+
+    private void forgetOperations() {
         powerCycle++;
+        held.clear();
+        asked.clear();
+        syncing.clear();
+        queue.clear(loop.nowNanos());
     }
 
     /** Takes over what lies on another disk, which is empty then. */
@@ -302,8 +333,14 @@ public final class SimDisk {
     private void faultsChanged() {
         List<HostFault.SlowDisk> slower = faults.of(HostFault.SlowDisk.class);
         if (!slower.equals(slowing)) {
+            boolean hasEnded = slower.size() < slowing.size();
             slowing = slower;
             note("disk.sync_latency", latencyText());
+            if (hasEnded) {
+                List<Sync> underWay = List.copyOf(syncing);
+                syncing.clear();
+                underWay.forEach(Sync::hurry);
+            }
         }
         failingSyncs = flag(HostFault.FailingSyncs.class, failingSyncs, "disk.sync_error");
         losingSyncs = flag(HostFault.LostSyncs.class, losingSyncs, "disk.lost_sync");

@@ -198,24 +198,25 @@ final class Connections {
 
     /** What was held between two groups of hosts gets through now. */
     void letGo(TreeSet<String> left, TreeSet<String> right) {
-        network.forEachLink(link -> {
-            if (link.isAcross(left, right)) {
-                link.letGo();
-            }
-        });
+        across(left, right).forEach(Link::letGo);
     }
 
-    /** What is sent over the connections between two groups of hosts vanishes from now on. */
-    void forgetBetween(TreeSet<String> left, TreeSet<String> right) {
-        String groups = String.join(",", left) + "|" + String.join(",", right);
-        network.loop().trace().fault(network.loop().nowNanos(), "", "network.forget", groups);
+    /** The links between two groups of hosts that have carried something. */
+    List<Link> across(TreeSet<String> left, TreeSet<String> right) {
         List<Link> across = new ArrayList<>();
         network.forEachLink(link -> {
             if (link.isAcross(left, right)) {
                 across.add(link);
             }
         });
-        for (Link link : across) {
+        return across;
+    }
+
+    /** What is sent over the connections between two groups of hosts vanishes from now on. */
+    void forgetBetween(TreeSet<String> left, TreeSet<String> right) {
+        String groups = String.join(",", left) + "|" + String.join(",", right);
+        network.loop().trace().fault(network.loop().nowNanos(), "", "network.forget", groups);
+        for (Link link : across(left, right)) {
             link.forget();
             // The way back is of the same connection, also when it has carried nothing yet.
             network.link(link.to(), link.from()).forget();

@@ -43,8 +43,13 @@ final class Link {
     /** Of sessions, had no rule delayed anything. */
     private final LastArrival undelayed = new LastArrival();
 
+    /** Of the connection between two processes: what a rule delays, and what waits behind that. */
+    private final ArrayDeque<Delayed> delayed = new ArrayDeque<>();
+
     private LinkSpec spec;
     private long sendingUntilNanos;
+
+    private record Delayed(Packet packet, long sentAtNanos, long arrivesAtNanos) {}
 
     /** When the last of some messages arrives. */
     static final class LastArrival {
@@ -235,11 +240,71 @@ final class Link {
         long arrival = passage.inOrder()
                 ? inOrder(over, arrivesAtNanos, passage.extraNanos())
                 : arrivesAtNanos;
+        if ((passage.extraNanos() > 0 || !delayed.isEmpty())
+                && passage.inOrder()
+                && !isPerSession()) {
+            forgetArrived();
+            if (passage.extraNanos() > 0 || !delayed.isEmpty()) {
+                delayed.add(new Delayed(packet, network.loop().nowNanos(), arrival));
+            }
+        }
+        travel(packet, arrival);
+    }
+
+    private void travel(Packet packet, long arrival) {
         EventLoop loop = network.loop();
         long cause = loop.causes().now();
         trace(packet, "pass", arrival, traceWord);
         loop.at(arrival, packet);
         loop.causes().now(cause);
+    }
+
+    private void forgetArrived() {
+        while (!delayed.isEmpty()
+                && delayed.peek().arrivesAtNanos() <= network.loop().nowNanos()) {
+            delayed.poll();
+        }
+    }
+
+    /**
+     * A rule that delayed it has ended. A sender does not wait for ever: its timeout has doubled to
+     * about what the oldest segment has waited, and when its patience ends it connects anew. What
+     * it sends then is there before what the rule has held (docs/decisions/0361).
+     *
+     * @param rules those still in force, which delay what is sent again
+     */
+    void sendDelayedAgain(Rules rules) {
+        forgetArrived();
+        if (delayed.isEmpty() || from.process().isEmpty()) {
+            return;
+        }
+        long nowNanos = network.loop().nowNanos();
+        long waitedNanos = Math.max(nowNanos - delayed.peek().sentAtNanos(), network.rtoMinNanos());
+        long patienceNanos = network.connections().patienceNanos(from.process().get(), to);
+        long againAtNanos =
+                nowNanos + Math.min(waitedNanos, patienceNanos) + spec.latency().meanNanos();
+        List<Delayed> all = List.copyOf(delayed);
+        delayed.clear();
+        long arrival = 0;
+        boolean isMoved = false;
+        for (Delayed one : all) {
+            long own = one.arrivesAtNanos();
+            if (own > againAtNanos) {
+                own = Math.min(
+                        own,
+                        againAtNanos
+                                + rules.judge(one.packet().view(from.name())).delayNanos());
+            }
+            arrival = Math.max(arrival, own);
+            // Also one that keeps its instant, so that it stays behind those that are moved there.
+            isMoved |= arrival < one.arrivesAtNanos();
+            if (isMoved && network.loop().cancel(one.packet())) {
+                travel(one.packet(), arrival);
+            }
+            delayed.add(new Delayed(one.packet(), one.sentAtNanos(), arrival));
+        }
+        last.atNanos = arrival;
+        tcp.last().atNanos = arrival;
     }
 
     /**
@@ -283,6 +348,7 @@ final class Link {
 
     /** New processes, new connection: what was sent before no longer holds anything up. */
     void reconnect() {
+        delayed.clear();
         last.atNanos = 0;
         undelayed.atNanos = 0;
         tcp.last().atNanos = 0;

@@ -247,6 +247,11 @@ public final class Network {
         connections.forgetBetween(known(one), known(other));
     }
 
+    /** A delay between two groups of hosts is over: TCP sends again what it would hold for long. */
+    public void sendDelayedAgain(Collection<String> one, Collection<String> other) {
+        connections.across(known(one), known(other)).forEach(link -> link.sendDelayedAgain(rules));
+    }
+
     void forEachLink(Consumer<Link> action) {
         for (Link[] row : links) {
             for (Link link : row) {
@@ -368,13 +373,7 @@ public final class Network {
     /** A packet got to whom it is meant for: the two processes are connected. */
     void arrived(Packet packet) {
         if (!arrivals.isEmpty()) {
-            PacketView view = new PacketView(
-                    packet.from.hostName(),
-                    packet.to.name(),
-                    packet.service(),
-                    packet.message(),
-                    packet.bytes(),
-                    loop.nowNanos());
+            PacketView view = packet.view(packet.from.hostName());
             arrivals.forEach(watcher -> watcher.accept(view));
         }
         connections.open(packet.from, packet.to.processOrNull());
@@ -427,14 +426,7 @@ public final class Network {
             pass(link, packet, TcpSender.Passage.FREE);
             return;
         }
-        PacketView view = new PacketView(
-                link.from().name(),
-                packet.to.name(),
-                packet.service(),
-                packet.message(),
-                packet.bytes(),
-                loop.nowNanos());
-        Judgement judgement = rules.judge(view);
+        Judgement judgement = rules.judge(packet.view(link.from().name()));
         // A stream's checksum finds damage, its numbers find copies and put it in order.
         boolean isStream = packet.message() instanceof StreamMessage;
         boolean inOrder = isStream || judgement.isInOrder();

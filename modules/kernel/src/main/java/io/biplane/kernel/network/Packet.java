@@ -46,6 +46,12 @@ public abstract class Packet extends SimEvent {
         return network.framing().bytes(this::destination, message());
     }
 
+    /** What rules and watchers see of it now. */
+    PacketView view(String sender) {
+        return new PacketView(
+                sender, to.name(), service(), message(), bytes(), network.loop().nowNanos());
+    }
+
     /** The service it is meant for; empty if none. */
     String service() {
         return "";

@@ -171,7 +171,8 @@ public final class Simulation implements AutoCloseable {
 
     /** Runs {@code body} after a delay, outside any host. */
     public ControlEvent after(long delayNanos, Runnable body) {
-        return at(loop.nowNanos() + delayNanos, body);
+        // What is due beyond the end of time is not due at once.
+        return at(loop.nowNanos() + Math.min(delayNanos, Long.MAX_VALUE - loop.nowNanos()), body);
     }
 
     /**

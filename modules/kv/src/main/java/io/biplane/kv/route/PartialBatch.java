@@ -43,15 +43,8 @@ final class PartialBatch {
     /** The newest form of the range that is known; its replicas are asked in turn. */
     private RangeDescriptor range;
 
-    private Rounds rounds = new Rounds(0, -1);
-
-    /**
-     * How it has fared so far.
-     *
-     * @param failed rounds that ended without success
-     * @param lastRefused the last one, from 0, in which a replica has refused it; -1 for none
-     */
-    private record Rounds(int failed, int lastRefused) {}
+    /** Rounds that ended without success. */
+    private int failedRounds;
 
     /** What is unknown about the attempts of a write, beyond the strays. */
     enum Doubt {
@@ -127,7 +120,7 @@ final class PartialBatch {
     void alsoAsk(List<NodeId> members, int count) {
         List<NodeId> others = members.stream().filter(node -> !range.isOn(node)).toList();
         for (int i = 0; i < Math.min(count, others.size()); i++) {
-            order.add(others.get((rounds.failed() * count + i) % others.size()));
+            order.add(others.get((failedRounds * count + i) % others.size()));
         }
     }
 
@@ -157,19 +150,12 @@ final class PartialBatch {
         proxies.add(node);
     }
 
-    /** A node that has a replica has refused it. */
-    void refusedByReplica() {
-        rounds = new Rounds(rounds.failed(), rounds.failed());
-    }
-
-    /** Rounds that have failed since a replica was last heard, the one in which it was apart. */
-    int roundsWithoutReplica() {
-        return rounds.failed() - rounds.lastRefused() - 1;
+    int failedRounds() {
+        return failedRounds;
     }
 
     int failRound() {
-        rounds = new Rounds(rounds.failed() + 1, rounds.lastRefused());
-        return rounds.failed();
+        return ++failedRounds;
     }
 
     /** An attempt was given up; its message may still arrive. */

@@ -49,8 +49,8 @@ final class PartialBatchSender {
 
     /**
      * Nothing says where the meta range is but its replicas, and all that are known may have left
-     * it. After so many rounds without a word of one, so many other nodes are asked in each. Our
-     * choice (docs/decisions/0339).
+     * it, or not know that they have. After so many rounds that failed, so many other nodes are
+     * asked in each. Our choice (docs/decisions/0339).
      */
     private static final int SEARCH_AFTER_ROUNDS = 3;
 
@@ -117,7 +117,7 @@ final class PartialBatchSender {
                 knownLeaseholder(partial)
                         .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN)),
                 peers);
-        if (partial.roundsWithoutReplica() >= SEARCH_AFTER_ROUNDS
+        if (partial.failedRounds() >= SEARCH_AFTER_ROUNDS
                 && partial.range().id().equals(metaRange)) {
             partial.alsoAsk(nodes.members(), SEARCHED_NODES);
         }
@@ -266,7 +266,6 @@ final class PartialBatchSender {
 
     private void onNotLeaseHolder(
             PartialBatch partial, NodeId asked, BatchReply.NotLeaseHolder refusal, long nowNanos) {
-        partial.refusedByReplica();
         refusal.descriptor().ifPresent(newer -> learnRange(partial, newer));
         Optional<NodeId> holder =
                 refusal.holder().filter(node -> !node.equals(asked)).filter(partial.range()::isOn);

@@ -58,10 +58,19 @@ public record LivenessView(
         return record != null && record.draining();
     }
 
+    /** Nodes that neither have left the cluster nor are about to, dead ones too. */
+    public List<NodeId> active() {
+        return nodesThatAre(Membership.ACTIVE);
+    }
+
     /** Nodes that have left the cluster for good. */
     public List<NodeId> decommissioned() {
+        return nodesThatAre(Membership.DECOMMISSIONED);
+    }
+
+    private List<NodeId> nodesThatAre(Membership membership) {
         return records.values().stream()
-                .filter(record -> record.membership() == Membership.DECOMMISSIONED)
+                .filter(record -> record.membership() == membership)
                 .map(LivenessRecord::node)
                 .toList();
     }

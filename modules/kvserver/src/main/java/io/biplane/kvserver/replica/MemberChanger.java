@@ -44,6 +44,9 @@ final class MemberChanger {
 
     /** A change is given up after so long without a snapshot on its way. Our choice. */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
+    /** A learner whose node is not live is waited for as long as a restart takes. Our choice. */
+    private static final long LEARNER_PATIENCE_NANOS = 10_000_000_000L;
+
     /** A learner is looked at so often while it catches up. Our choice. */
     private static final long LOOK_NANOS = 200_000_000L;
 
@@ -122,9 +125,23 @@ final class MemberChanger {
             end(false, "given up: leadership or time ran out");
         } else if (!host.isLeaseholder()) {
             end(false, "the lease has moved, and with it the change");
+        } else if (isLearnerLost()) {
+            end(false, "the node of the learner is not live");
         } else {
             advance();
         }
+    }
+
+    /** Whoever is asked next takes it out, and finds another node. */
+    private boolean isLearnerLost() {
+        RangeDescriptor now = group.state().orElseThrow().descriptor();
+        return !isProposing
+                && change.flatMap(Replica.ChangeReplicas::add)
+                        .flatMap(node -> Members.on(now, node))
+                        .filter(replica -> replica.type() == ReplicaDescriptor.Type.LEARNER)
+                        .filter(replica ->
+                                context.hasExpired(replica.node(), LEARNER_PATIENCE_NANOS))
+                        .isPresent();
     }
 
     /**

@@ -57,6 +57,18 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
         return node().views().liveness().current().isDraining(other);
     }
 
+    /** Whether a node's liveness record is known, and ran out so long ago or longer. */
+    boolean hasExpired(NodeId other, long agoNanos) {
+        return node().views()
+                .liveness()
+                .current()
+                .record(other)
+                .filter(record -> !record.expiration()
+                        .plusNanos(agoNanos)
+                        .isAfter(node().views().clock().peek()))
+                .isPresent();
+    }
+
     long nowNanos() {
         return node.services().monotonicNanos();
     }

@@ -26,6 +26,9 @@ public record SnapshotLimits(
         long resendNanos,
         long patienceNanos,
         long pauseNanos) {
+    /** At this rate a part of the usual size takes all of the usual patience. Our choice. */
+    private static final long BYTES_PER_SECOND_MIN = 42 << 10;
+
     public SnapshotLimits {
         Nanos.positive(bytesPerSecond, "snapshot rate");
         Nanos.positive(partBytes, "snapshot part");
@@ -59,6 +62,14 @@ public record SnapshotLimits(
                         resendNanos,
                         patienceNanos,
                         pauseNanos);
+    }
+
+    /**
+     * When a part of that size is overdue: a copy of one that is still on its way only adds to the
+     * wait.
+     */
+    long resendNanos(long bytes) {
+        return Math.max(resendNanos, bytes * Nanos.SECONDS / BYTES_PER_SECOND_MIN);
     }
 
     /** How long a part of that size occupies the sender. */

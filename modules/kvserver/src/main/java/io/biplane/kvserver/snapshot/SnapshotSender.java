@@ -45,6 +45,7 @@ final class SnapshotSender {
         private final SnapshotTransfers.Send order;
         private final SnapshotMessage.Offer offer;
         private final List<SpanSnapshot> parts;
+        private final SendWindow window = new SendWindow();
         /**
          * Whether the receiver has room: an offer is repeated until it says so, parts go from then
          * on.
@@ -132,7 +133,9 @@ final class SnapshotSender {
     private void onReceived(Transfer transfer, int count) {
         transfer.isAccepted = true;
         for (int part = transfer.received; part < count && part < transfer.next; part++) {
-            transfer.unacknowledgedBytes -= transfer.parts.get(part).bytes();
+            long bytes = transfer.parts.get(part).bytes();
+            transfer.unacknowledgedBytes -= bytes;
+            transfer.window.acknowledged(bytes, transfer.heardAtNanos);
         }
         transfer.received = Math.max(transfer.received, count);
         transfer.next = Math.max(transfer.next, transfer.received);
@@ -216,7 +219,8 @@ final class SnapshotSender {
     }
 
     private long resendAtNanos(Transfer transfer) {
-        return Math.max(transfer.heardAtNanos, transfer.toldAtNanos) + limits.resendNanos();
+        return Math.max(transfer.heardAtNanos, transfer.toldAtNanos)
+                + limits.resendNanos(transfer.parts.get(transfer.received).bytes());
     }
 
     private boolean hasRoom(Transfer transfer) {
@@ -225,7 +229,8 @@ final class SnapshotSender {
         }
         long bytes = transfer.parts.get(transfer.next).bytes();
         return !transfer.hasUnacknowledged()
-                || transfer.unacknowledgedBytes + bytes <= limits.windowBytes();
+                || transfer.unacknowledgedBytes + bytes
+                        <= Math.min(transfer.window.bytes(), limits.windowBytes());
     }
 
     private void tell(Transfer transfer, SnapshotMessage message) {

@@ -24,15 +24,26 @@ import java.util.TreeMap;
  * replacement.
  */
 final class ReplicateQueue implements StoreQueue {
+    /** No range is given fewer for want of nodes. Source: docs/reference/operations.md §3. */
+    private static final int VOTERS_MIN = 3;
+
+    /**
+     * A range holds up the others for so long at most. Source: CockroachDB
+     * {@code kv.queue.process.guaranteed_time_budget}.
+     */
+    private static final long TURN_NANOS = 60_000_000_000L;
+
     private final StoreSetup setup;
     private final Replicas replicas;
     /** Ranges whose change came to nothing, and when they are tried again. */
     private final TreeMap<RangeId, Long> pausedUntilNanos = new TreeMap<>();
 
     /** The one range whose replicas are being changed; the next waits for its end. */
-    private Optional<RangeId> underWay = Optional.empty();
+    private Optional<Order> underWay = Optional.empty();
     /** When the ranges are looked through next; {@code Long.MAX_VALUE} before the first start. */
     private long dueNanos = Long.MAX_VALUE;
+
+    private record Order(RangeId range, long sinceNanos) {}
 
     ReplicateQueue(StoreSetup setup, Replicas replicas) {
         this.setup = setup;
@@ -63,7 +74,7 @@ final class ReplicateQueue implements StoreQueue {
      * once.
      */
     void onEnded(RangeId range, boolean isDone, long nowNanos) {
-        if (underWay.equals(Optional.of(range))) {
+        if (underWay.map(Order::range).equals(Optional.of(range))) {
             if (!isDone) {
                 pausedUntilNanos.put(range, nowNanos + config().replication().queueIntervalNanos());
             }
@@ -85,6 +96,9 @@ final class ReplicateQueue implements StoreQueue {
     /** Looks for the first range to repair and orders its repair. */
     private void scan(long nowNanos) {
         pausedUntilNanos.values().removeIf(until -> until <= nowNanos);
+        if (underWay.filter(order -> nowNanos - order.sinceNanos() < TURN_NANOS).isPresent()) {
+            return;
+        }
         LivenessView liveness = setup.views().liveness().current();
         for (Map.Entry<RangeId, Hosted> entry : replicas.byRange().entrySet()) {
             Hosted hosted = entry.getValue();
@@ -96,7 +110,7 @@ final class ReplicateQueue implements StoreQueue {
             }
             Optional<Replica.ChangeReplicas> repair = repair(hosted.descriptor().get(), liveness);
             if (repair.isPresent()) {
-                underWay = Optional.of(entry.getKey());
+                underWay = Optional.of(new Order(entry.getKey(), nowNanos));
                 hosted.ref().tell(repair.get());
                 return;
             }
@@ -113,12 +127,34 @@ final class ReplicateQueue implements StoreQueue {
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             NodeState state = state(liveness, replica.node());
             if (state == NodeState.DEAD || state == NodeState.DECOMMISSIONING) {
-                return target(descriptor, replica.node(), liveness, replicas.replicaCounts())
-                        .map(target -> new Replica.ChangeReplicas(
-                                Optional.of(target), Optional.of(replica.node())));
+                Optional<NodeId> target =
+                        target(descriptor, replica.node(), liveness, replicas.replicaCounts());
+                if (target.isPresent() || isSpared(descriptor, replica.node(), liveness)) {
+                    return Optional.of(
+                            new Replica.ChangeReplicas(target, Optional.of(replica.node())));
+                }
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether a range goes on without the replica of a node that leaves, as no other could ever
+     * take it. Those that stay need a quorum that is live. Source: CockroachDB
+     * {@code GetNeededVoters}.
+     */
+    private boolean isSpared(RangeDescriptor descriptor, NodeId leaving, LivenessView liveness) {
+        List<NodeId> staying = liveness.active();
+        List<NodeId> others = descriptor.replicas().stream()
+                .map(ReplicaDescriptor::node)
+                .filter(node -> !node.equals(leaving))
+                .toList();
+        Timestamp now = setup.views().clock().peek();
+        long live = others.stream().filter(node -> liveness.isLive(node, now)).count();
+        return !staying.contains(leaving)
+                && others.containsAll(staying)
+                && staying.size() >= VOTERS_MIN
+                && 2 * live > others.size();
     }
 
     private NodeState state(LivenessView liveness, NodeId node) {

@@ -307,6 +307,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
             deadlines.set(gone.range(), Long.MAX_VALUE);
             addressing.release(gone.range());
             replicas.onGone(gone.range(), gone.nextReplicaId());
+            replicateQueue.onEnded(gone.range(), true, now());
         } else if (notice instanceof ReplicaNotice.ReplicasChanged ended) {
             replicateQueue.onEnded(ended.range(), ended.isDone(), now());
             setAlarm();

@@ -55,12 +55,9 @@ public record FaultBudget(
 
     /** Whether no heal brings back what the verb takes: a disk, or a record on it. */
     public static boolean isForGood(Verb verb) {
-        return verb instanceof ProcessVerb.Wipe || harmsRecords(verb);
-    }
-
-    /** Whether a disk no longer holds what was written to it. */
-    public static boolean harmsRecords(Verb verb) {
-        return verb instanceof MachineFault.DamageDisk || verb instanceof MachineFault.LostSync;
+        return verb instanceof ProcessVerb.Wipe
+                || verb instanceof MachineFault.DamageDisk
+                || verb instanceof MachineFault.LostSync;
     }
 
     /** Whether nothing passes between the verb's sides, one way at least, while it lasts. */

@@ -154,10 +154,15 @@ public final class SimNode {
      * A node has come here, with its disk or by joining; the machine may lose its syncs already.
      */
     void identified(NodeId node) {
-        if (host.faults().stream()
-                .anyMatch(active -> active.fault() instanceof HostFault.LostSyncs)) {
+        if (losesSyncs()) {
             cluster.invariants().distrustDisk(node);
         }
+    }
+
+    /** Whether the machine's disk answers syncs and keeps nothing by them. */
+    public boolean losesSyncs() {
+        return host.faults().stream()
+                .anyMatch(active -> active.fault() instanceof HostFault.LostSyncs);
     }
 
     /** For who means the node that is here now, and acts on it later. */

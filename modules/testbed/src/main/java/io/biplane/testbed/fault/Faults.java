@@ -8,6 +8,7 @@ import io.biplane.kernel.network.ActiveRule;
 import io.biplane.kernel.network.Network;
 import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.testbed.cluster.NodeVolume;
 
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /** Begins faults of machines and of the network between them, by the machines' names. */
 public final class Faults {
@@ -115,21 +117,20 @@ public final class Faults {
     }
 
     /**
-     * Each machine reaches its nearest neighbours in the ring of them alone: as few as make a
-     * majority with itself.
+     * Each machine reaches its nearest neighbours in its ring alone.
      *
-     * @param hosts in the ring's order; of fewer than four none is cut off
+     * @param rings each in its order; of fewer than four machines none is cut off
      */
-    public Fault partitionRing(List<String> hosts) {
-        int size = hosts.size();
-        int reach = (size / 2 + 1) / 2; // to each side: a majority less one, halved
+    public Fault partitionRings(List<List<String>> rings) {
         Set<String> cut = new TreeSet<>();
-        for (int i = 0; i < size; i++) {
-            for (int distance = reach + 1; distance < size - reach; distance++) {
-                cut.add(hosts.get(i) + ">" + hosts.get((i + distance) % size));
-            }
+        for (List<String> ring : rings) {
+            ring.forEach(from -> ring.stream()
+                    .filter(to -> NetworkFault.PartitionRing.cuts(ring, from, to))
+                    .forEach(to -> cut.add(from + ">" + to)));
         }
-        String name = "partition_ring(" + String.join(",", hosts) + ")";
+        String name = rings.stream()
+                .map(ring -> String.join(",", ring))
+                .collect(Collectors.joining("|", "partition_ring(", ")"));
         return begun(
                 name,
                 List.of(network().lose(name, (from, to) -> cut.contains(from + ">" + to) ? 1 : 0)));
@@ -186,7 +187,8 @@ public final class Faults {
                             name,
                             packet -> isAcross.test(packet.from(), packet.to())
                                     ? PacketVerdict.delay(extra.draw(random))
-                                    : PacketVerdict.PASS));
+                                    : PacketVerdict.PASS)
+                    .onEnd(() -> network().sendDelayedAgain(one, other)));
         }
         return begun("slow_network " + one + " | " + other, rules)
                 .onEnd(() -> bursts.ifPresent(Bursts::end));

@@ -22,6 +22,6 @@ final class Latencies {
     /** Summary of all; the order they came in is lost. */
     LatencySummary summary() {
         Arrays.sort(nanos, 0, count);
-        return LatencySummary.ofFew(nanos, count);
+        return LatencySummary.of(nanos, count);
     }
 }

@@ -1,8 +1,5 @@
 package io.biplane.testbed.result;
 
-import org.HdrHistogram.AbstractHistogram;
-import org.HdrHistogram.Histogram;
-
 /**
  * Summary of a set of latencies, in nanoseconds; all 0 when the count is 0.
  *
@@ -21,63 +18,33 @@ public record LatencySummary(
     /** Of nothing. */
     public static final LatencySummary NONE = new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** Precision of histograms: 3 digits, as wrk2 and CockroachDB's workload keep. */
-    private static final int DIGITS = 3;
-    /** Which nanoseconds are one value at that precision; holds none itself. */
-    private static final Histogram PRECISION = new Histogram(DIGITS);
-
-    /** An empty histogram of the precision that all summaries have. */
-    public static Histogram newHistogram() {
-        return new Histogram(DIGITS);
-    }
-
     /**
-     * What {@link #of} says of a histogram with these values. Such a histogram has thousands of
-     * buckets to walk through for each figure; for a few hundred values this is much faster.
+     * Of some values. A percentile is one of them, by nearest rank, and not the edge of a bucket:
+     * bounds are held against it. The mean is rounded to whole nanoseconds.
      *
      * @param ascendingNanos the first {@code count} are the values
      */
-    public static LatencySummary ofFew(long[] ascendingNanos, int count) {
+    public static LatencySummary of(long[] ascendingNanos, int count) {
         if (count == 0) {
             return NONE;
         }
         double sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += PRECISION.medianEquivalentValue(ascendingNanos[i]);
+            sum += ascendingNanos[i];
         }
         return new LatencySummary(
                 count,
-                PRECISION.lowestEquivalentValue(ascendingNanos[0]),
+                ascendingNanos[0],
                 StrictMath.round(sum / count),
-                percentile(ascendingNanos, count, 50),
-                percentile(ascendingNanos, count, 90),
-                percentile(ascendingNanos, count, 95),
-                percentile(ascendingNanos, count, 99),
-                percentile(ascendingNanos, count, 99.9),
-                PRECISION.highestEquivalentValue(ascendingNanos[count - 1]));
+                percentile(ascendingNanos, count, 500),
+                percentile(ascendingNanos, count, 900),
+                percentile(ascendingNanos, count, 950),
+                percentile(ascendingNanos, count, 990),
+                percentile(ascendingNanos, count, 999),
+                ascendingNanos[count - 1]);
     }
 
-    private static long percentile(long[] ascendingNanos, int count, double percent) {
-        // A hair less than asked for, so that a product that should be whole is not rounded up.
-        double rank = Math.ceil(Math.nextDown(percent) * count / 100);
-        return PRECISION.highestEquivalentValue(ascendingNanos[Math.max(1, (int) rank) - 1]);
-    }
-
-    /** Summary of a histogram of nanoseconds. The mean is rounded to whole nanoseconds. */
-    public static LatencySummary of(AbstractHistogram histogram) {
-        long count = histogram.getTotalCount();
-        if (count == 0) {
-            return NONE;
-        }
-        return new LatencySummary(
-                count,
-                histogram.getMinValue(),
-                StrictMath.round(histogram.getMean()),
-                histogram.getValueAtPercentile(50),
-                histogram.getValueAtPercentile(90),
-                histogram.getValueAtPercentile(95),
-                histogram.getValueAtPercentile(99),
-                histogram.getValueAtPercentile(99.9),
-                histogram.getMaxValue());
+    private static long percentile(long[] ascendingNanos, int count, long perMille) {
+        return ascendingNanos[(int) ((perMille * count + 999) / 1_000) - 1];
     }
 }

@@ -16,6 +16,7 @@ import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.budget.BudgetGuard;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,12 +40,15 @@ final class FaultVerbs {
     private final Function<RangeRef, Optional<PlacedRange>> ranges;
 
     private final World world;
+    private final BudgetGuard guard;
 
     FaultVerbs(
             Faults faults,
             LastingFaults lasting,
             Function<RangeRef, Optional<PlacedRange>> ranges,
-            World world) {
+            World world,
+            BudgetGuard guard) {
+        this.guard = guard;
         this.faults = faults;
         this.lasting = lasting;
         this.ranges = ranges;
@@ -122,15 +126,23 @@ final class FaultVerbs {
     }
 
     void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
-        if (firing.nodes().size() < NetworkFault.PartitionRing.NODES_MIN) {
+        // A majority is one of a cluster, so each has its own ring.
+        List<List<String>> rings = world.clusters().all().stream()
+                .map(cluster -> firing.nodes().stream()
+                        .filter(node -> world.clusters().of(node) == cluster)
+                        .toList())
+                .filter(ring -> ring.size() >= NetworkFault.PartitionRing.NODES_MIN)
+                .toList();
+        if (rings.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,
-                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
-                            + " nodes: of fewer each is a neighbour");
+                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN + " nodes"
+                            + (world.clusters().all().size() > 1 ? " of one cluster" : "")
+                            + ": of fewer each is a neighbour");
             firing.progress().complete();
             return;
         }
-        lasting.began(firing, of(firing).partitionRing(firing.nodes()));
+        lasting.began(firing, of(firing).partitionRings(rings));
     }
 
     void pressHeap(MachineFault.HeapPressure verb, Firing firing) {
@@ -213,6 +225,7 @@ final class FaultVerbs {
         List<String> spared = firing.nodes().stream()
                 .filter(node -> !of(firing).damageDisk(node, where, damage))
                 .toList();
+        firing.nodes().stream().filter(node -> !spared.contains(node)).forEach(guard::damaged);
         if (!spared.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,

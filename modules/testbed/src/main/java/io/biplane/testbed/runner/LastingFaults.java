@@ -241,7 +241,12 @@ final class LastingFaults {
                 .toList();
         String why = "fault " + stepId + " is over";
         if (ended.danger() == Danger.DISKS) {
-            selfEnded.bringBackLate(ended.firing().nodes(), this::isKeptDown, why, progress);
+            long endedAtNanos = world.simulation().nowNanos();
+            selfEnded.bringBackLate(
+                    ended.firing().nodes(),
+                    node -> isKeptDown(node) || hasDiskFaultSince(node, endedAtNanos),
+                    why,
+                    progress);
         }
         selfEnded.bringBack(
                 selfEnded.release(due, this::isKeptDown), why, progress, progress::complete);
@@ -257,5 +262,13 @@ final class LastingFaults {
                 .anyMatch(fault -> fault.danger() == Danger.CLOCKS
                         ? selfEnded.hasClockBeyondLimit(node)
                         : !(fault.firing().step().verb() instanceof MachineFault.SlowDisk));
+    }
+
+    /** Such a fault answers for the node's end, and starts it at its own. */
+    private boolean hasDiskFaultSince(SimNode node, long atNanos) {
+        return lasting.values().stream()
+                .anyMatch(fault -> fault.danger() == Danger.DISKS
+                        && fault.endangers(node)
+                        && fault.fault().sinceNanos() >= atNanos);
     }
 }

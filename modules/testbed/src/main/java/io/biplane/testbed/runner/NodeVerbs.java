@@ -109,7 +109,7 @@ final class NodeVerbs {
     }
 
     private void haveEnded(List<Location> nodes, Firing firing) {
-        Disruption disruption = disruptions.begin(firing.step());
+        Disruption disruption = disruptions.begin(firing.step(), nodes);
         nodes.forEach(disruption::add);
         bringBack(firing, disruption);
     }
@@ -180,7 +180,7 @@ final class NodeVerbs {
     void drain(ProcessVerb.Drain drain, Firing firing) {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
-        Disruption disruption = disruptions.begin(firing.step());
+        Disruption disruption = disruptions.begin(firing.step(), locations(firing));
         inTurn(locations(firing), 0, draining(options, firing, disruption), () -> {
             disruption.onEnd(() -> disruption.nodes().stream()
                     .filter(DisruptedNode::isKept)
@@ -192,7 +192,7 @@ final class NodeVerbs {
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
-        Disruption disruption = disruptions.begin(firing.step());
+        Disruption disruption = disruptions.begin(firing.step(), locations(firing));
         inTurn(
                 locations(firing),
                 0,

@@ -126,7 +126,8 @@ final class VerbExecutor {
         this.waiting = waiting;
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), world.scenario().loads(), targets::range);
-        this.guard = new BudgetGuard(world.scenario(), world.clusters(), targets::nameOf);
+        this.guard = new BudgetGuard(
+                world.scenario(), world.clusters(), targets::nameOf, disruptions::awaited);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
@@ -134,7 +135,8 @@ final class VerbExecutor {
         this.table = new VerbTable(
                 nodes,
                 admin,
-                new FaultVerbs(new Faults(world.simulation()), lasting, targets::range, world),
+                new FaultVerbs(
+                        new Faults(world.simulation()), lasting, targets::range, world, guard),
                 lasting);
     }
 

@@ -6,6 +6,8 @@ import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ public final class BudgetGuard {
     private final WrongClocks clocks;
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
+    private final Supplier<List<String>> awaited;
     /**
      * Nodes of which a record was damaged. They run until they read it, and their copies are lost
      * all the same.
@@ -43,8 +47,14 @@ public final class BudgetGuard {
      * Over all clusters of a simulation, each of which has the whole budget.
      *
      * @param rangeNames what people call a range, by its id
+     * @param awaited nodes whose turn in a step that has begun is still to come
      */
-    public BudgetGuard(Scenario scenario, SimClusters clusters, UnaryOperator<String> rangeNames) {
+    public BudgetGuard(
+            Scenario scenario,
+            SimClusters clusters,
+            UnaryOperator<String> rangeNames,
+            Supplier<List<String>> awaited) {
+        this.awaited = awaited;
         this.budget = scenario.budget();
         this.clocks = new WrongClocks(scenario);
         this.clusters = clusters;
@@ -77,13 +87,14 @@ public final class BudgetGuard {
     private Optional<String> objection(
             TimelineStep step, List<List<String>> sides, long atNanos, SimCluster cluster) {
         Verb verb = step.verb();
-        boolean isDiskSafe = !budget.isRecoverable() || !FaultBudget.isForGood(verb);
+        boolean isDiskSafe = !budget.isRecoverable() || !isForGood(verb);
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
         Set<String> unavailable = Availability.unavailable(cluster);
         unavailable.addAll(clocks.lost(others(unavailable, cluster)));
-        Set<String> taken = taken(verb, sides, cluster, unavailable);
+        unavailable.addAll(doomed(cluster));
+        Set<String> taken = taken(verb, within(cluster, sides), cluster, unavailable);
         List<SimNode> left = others(unavailable, cluster).stream()
                 .filter(node -> !taken.contains(node.name()))
                 .toList();
@@ -94,11 +105,38 @@ public final class BudgetGuard {
         if (taken.isEmpty()) {
             return Optional.empty();
         }
-        if (!FaultBudget.cutsItsSides(verb)) {
+        if (!FaultBudget.cutsItsSides(verb) && !(verb instanceof NetworkFault.PartitionRing)) {
             taken.addAll(relyingOn(taken, cluster, unavailable));
         }
         return tooMany(taken, unavailable, cluster)
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
+    }
+
+    /** Who moves to a machine that loses its syncs is no better off than who is there already. */
+    private boolean isForGood(Verb verb) {
+        return FaultBudget.isForGood(verb)
+                || verb instanceof ProcessVerb.MoveNode move
+                        && clusters.node(move.to().toString()).losesSyncs();
+    }
+
+    /** Members that may still serve, and that a step which has begun takes sooner or later. */
+    private List<String> doomed(SimCluster cluster) {
+        List<String> inTurn = awaited.get();
+        return Availability.members(cluster).stream()
+                .filter(node -> inTurn.contains(node.name())
+                        || node.id()
+                                .filter(id -> damaged.contains(cluster.fullName(id.toString())))
+                                .isPresent())
+                .map(SimNode::name)
+                .toList();
+    }
+
+    /** Clients, and the nodes of other clusters, make no side larger. */
+    private static List<List<String>> within(SimCluster cluster, List<List<String>> sides) {
+        List<String> own = cluster.nodes().stream().map(SimNode::name).toList();
+        return sides.stream()
+                .map(side -> side.stream().filter(own::contains).toList())
+                .toList();
     }
 
     private static List<SimNode> others(Set<String> away, SimCluster cluster) {
@@ -123,6 +161,11 @@ public final class BudgetGuard {
                     .max(Comparator.comparingInt(List::size))
                     .ifPresent(largest -> largest.forEach(taken::remove));
             taken.addAll(cutOff((from, to) -> areApart(from, to, sides), cluster, away));
+        } else if (verb instanceof NetworkFault.PartitionRing) {
+            taken.addAll(cutOff(
+                    (from, to) -> NetworkFault.PartitionRing.cuts(sides.get(0), from, to),
+                    cluster,
+                    away));
         } else if (FaultBudget.takesNodesInTurn(verb)) {
             sides.get(0).stream()
                     .min(Comparator.comparing(name -> !away.contains(name)))
@@ -237,13 +280,13 @@ public final class BudgetGuard {
 
     /** A step begins, at an instant since the run's zero. */
     public void begins(TimelineStep step, List<List<String>> sides, long atNanos) {
-        Verb verb = step.verb();
         sides.forEach(side -> side.forEach(name -> clocks.begins(name, step, atNanos)));
-        if (FaultBudget.harmsRecords(verb)) {
-            for (String name : sides.get(0)) {
-                SimNode node = clusters.node(name);
-                node.id().ifPresent(id -> damaged.add(clusters.of(name).fullName(id.toString())));
-            }
-        }
+    }
+
+    /** A record on a machine was damaged. */
+    public void damaged(String machine) {
+        clusters.node(machine)
+                .id()
+                .ifPresent(id -> damaged.add(clusters.of(machine).fullName(id.toString())));
     }
 }

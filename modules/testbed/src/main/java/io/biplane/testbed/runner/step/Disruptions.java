@@ -41,12 +41,16 @@ public final class Disruptions {
         private final List<Runnable> remedies = new ArrayList<>();
         private final List<DisruptedNode> nodes = new ArrayList<>();
 
+        /** Those that it is still to take, one after the other. */
+        private final List<Location> awaited = new ArrayList<>();
+
         private Disruption(TimelineStep step) {
             this.step = step;
         }
 
         /** The step answers for a node from now on. */
         public void add(Location node) {
+            awaited.remove(node);
             nodes.add(new DisruptedNode(node));
         }
 
@@ -77,11 +81,20 @@ public final class Disruptions {
         }
     }
 
-    /** A step begins to take its nodes. */
-    public Disruption begin(TimelineStep step) {
+    /** A step begins to take these nodes; each is added when its turn has come. */
+    public Disruption begin(TimelineStep step, List<Location> nodes) {
         Disruption disruption = new Disruption(step);
+        disruption.awaited.addAll(nodes);
         open.add(disruption);
         return disruption;
+    }
+
+    /** Names of the nodes whose turn is still to come. */
+    public List<String> awaited() {
+        return open.stream()
+                .flatMap(disruption -> disruption.awaited.stream())
+                .map(node -> node.machine().name())
+                .toList();
     }
 
     /**
