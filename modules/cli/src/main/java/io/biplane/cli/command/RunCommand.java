@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /** {@code biplane run}: simulates, checks, reports. */
 @Command(name = "run", description = "Simulate scenarios, check them, report.")
@@ -96,43 +97,43 @@ final class RunCommand implements Callable<Integer> {
                 many,
                 scenarioFlags.again(),
                 scenarios.size() == 1);
-        List<ExitCode> codes = new ArrayList<>();
-        for (ScenarioFile scenario : scenarios) {
-            try {
-                codes.add(runner.run(scenario));
-            } catch (InvalidScenario drawn) {
-                codes.add(Problems.refuse(drawn, environment, consoleFlags));
-            }
-            if (environment.interruption().isRequested()) {
-                break;
-            }
-        }
-        if (scenarios.size() > 1) {
-            runner.annotate();
-        }
-        return worst(codes);
+        return each(
+                scenarios,
+                scenario -> {
+                    try {
+                        return runner.run(scenario);
+                    } catch (InvalidScenario drawn) {
+                        return Problems.refuse(drawn, environment, consoleFlags);
+                    }
+                },
+                runner::annotate);
     }
 
     private int runOnce(List<ScenarioFile> scenarios) {
         ScenarioRunner runner =
                 new ScenarioRunner(environment, runFlags, consoleFlags, scenarios.size() == 1);
-        List<ExitCode> codes = new ArrayList<>();
-        for (ScenarioFile scenario : scenarios) {
-            codes.add(ExitCode.of(runner.run(scenario, scenarioFlags.again())));
-            if (environment.interruption().isRequested()) {
-                break;
-            }
-        }
-        if (scenarios.size() > 1) {
-            runner.annotate();
-        }
-        return worst(codes);
+        return each(
+                scenarios,
+                scenario -> ExitCode.of(runner.run(scenario, scenarioFlags.again())),
+                runner::annotate);
     }
 
-    private int worst(List<ExitCode> codes) {
-        return (environment.interruption().isRequested()
-                        ? ExitCode.INTERRUPTED
-                        : ExitCode.worst(codes))
-                .number();
+    /** What several files have broken is annotated at the end, however that comes. */
+    private int each(
+            List<ScenarioFile> scenarios, Function<ScenarioFile, ExitCode> run, Runnable annotate) {
+        List<ExitCode> codes = new ArrayList<>();
+        try {
+            for (ScenarioFile scenario : scenarios) {
+                codes.add(run.apply(scenario));
+                if (environment.interruption().isRequested()) {
+                    return ExitCode.INTERRUPTED.number();
+                }
+            }
+            return ExitCode.worst(codes).number();
+        } finally {
+            if (scenarios.size() > 1) {
+                annotate.run();
+            }
+        }
     }
 }

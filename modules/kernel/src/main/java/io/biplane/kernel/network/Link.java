@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * One directed link: its specification, its stream of draws, its connections, and what is on its
@@ -49,7 +50,13 @@ final class Link {
     private LinkSpec spec;
     private long sendingUntilNanos;
 
-    private record Delayed(Packet packet, long sentAtNanos, long arrivesAtNanos) {}
+    /**
+     * A message on its way.
+     *
+     * @param behindNanos when the one before it arrives
+     */
+    private record Delayed(
+            Packet packet, long sentAtNanos, long behindNanos, long arrivesAtNanos) {}
 
     /** When the last of some messages arrives. */
     static final class LastArrival {
@@ -237,6 +244,7 @@ final class Link {
 
     /** All of a message is on its way. */
     void schedule(TcpSender over, Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
+        long behindNanos = last.atNanos;
         long arrival = passage.inOrder()
                 ? inOrder(over, arrivesAtNanos, passage.extraNanos())
                 : arrivesAtNanos;
@@ -245,7 +253,7 @@ final class Link {
                 && !isPerSession()) {
             forgetArrived();
             if (passage.extraNanos() > 0 || !delayed.isEmpty()) {
-                delayed.add(new Delayed(packet, network.loop().nowNanos(), arrival));
+                delayed.add(new Delayed(packet, network.loop().nowNanos(), behindNanos, arrival));
             }
         }
         travel(packet, arrival);
@@ -274,6 +282,11 @@ final class Link {
      * @param rules those still in force, which delay what is sent again
      */
     void sendDelayedAgain(Rules rules) {
+        ToLongFunction<Packet> extraNanos =
+                packet -> rules.judge(packet.view(from.name())).delayNanos();
+        if (!isPerSession()) {
+            tcp.delayAnew(extraNanos);
+        }
         forgetArrived();
         if (delayed.isEmpty() || from.process().isEmpty()) {
             return;
@@ -285,23 +298,21 @@ final class Link {
                 nowNanos + Math.min(waitedNanos, patienceNanos) + spec.latency().meanNanos();
         List<Delayed> all = List.copyOf(delayed);
         delayed.clear();
-        long arrival = 0;
+        long arrival = all.get(0).behindNanos();
         boolean isMoved = false;
         for (Delayed one : all) {
             long own = one.arrivesAtNanos();
             if (own > againAtNanos) {
-                own = Math.min(
-                        own,
-                        againAtNanos
-                                + rules.judge(one.packet().view(from.name())).delayNanos());
+                own = Math.min(own, againAtNanos + extraNanos.applyAsLong(one.packet()));
             }
-            arrival = Math.max(arrival, own);
+            long behindNanos = arrival;
+            arrival = Math.max(behindNanos, own);
             // Also one that keeps its instant, so that it stays behind those that are moved there.
             isMoved |= arrival < one.arrivesAtNanos();
             if (isMoved && network.loop().cancel(one.packet())) {
                 travel(one.packet(), arrival);
             }
-            delayed.add(new Delayed(one.packet(), one.sentAtNanos(), arrival));
+            delayed.add(new Delayed(one.packet(), one.sentAtNanos(), behindNanos, arrival));
         }
         last.atNanos = arrival;
         tcp.last().atNanos = arrival;

@@ -5,6 +5,8 @@ import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.queue.SimEvent;
 
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * The sending end of a connection over one directed link: keeps the messages that have not been
@@ -68,6 +70,18 @@ final class TcpSender extends SimEvent {
             this.passage = passage;
             this.sinceNanos = sinceNanos;
             this.missing = segments(packet.bytes());
+        }
+
+        /** The same with no more delay than that. */
+        Sent sooner(long extraNanos) {
+            long lessNanos = Math.max(0, passage.extraNanos() - extraNanos);
+            Passage other = new Passage(
+                    passage.extraNanos() - lessNanos, passage.inOrder(), passage.reason());
+            Sent sooner = new Sent(packet, other, sinceNanos, reason);
+            sooner.missing = missing;
+            sooner.arrivesAtNanos = arrivesAtNanos - lessNanos;
+            sooner.isHandedOver = isHandedOver;
+            return sooner;
         }
     }
 
@@ -146,6 +160,21 @@ final class TcpSender extends SimEvent {
             timeouts = 0;
             sendMissing();
         }
+    }
+
+    /**
+     * A rule has ended: what is not acknowledged is delayed as the others say. A delay that is
+     * shorter than any timeout stays as it was.
+     */
+    void delayAnew(ToLongFunction<Packet> extraNanos) {
+        if (unacknowledged.stream()
+                .noneMatch(sent -> sent.passage.extraNanos() > network.rtoMinNanos())) {
+            return;
+        }
+        List<Sent> all = List.copyOf(unacknowledged);
+        unacknowledged.clear();
+        all.forEach(sent -> unacknowledged.add(sent.sooner(extraNanos.applyAsLong(sent.packet))));
+        await(state);
     }
 
     /**

@@ -6,9 +6,11 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.ProposalResult;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,8 +46,11 @@ final class MemberChanger {
 
     /** A change is given up after so long without a snapshot on its way. Our choice. */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
-    /** A learner whose node is not live is waited for as long as a restart takes. Our choice. */
-    private static final long LEARNER_PATIENCE_NANOS = 10_000_000_000L;
+    /**
+     * A learner whose node is not live is waited for as long as a restart or a short cut takes. Our
+     * choice.
+     */
+    private static final long LEARNER_PATIENCE_NANOS = 30_000_000_000L;
 
     /** A learner is looked at so often while it catches up. Our choice. */
     private static final long LOOK_NANOS = 200_000_000L;
@@ -53,6 +58,7 @@ final class MemberChanger {
     private final ReplicaContext context;
     private final RaftDriver group;
     private final Host host;
+    private final RollCall rollCall = new RollCall();
     /** Has the replica look again, in a turn of its own. */
     private final Runnable lookAgain;
 
@@ -95,6 +101,7 @@ final class MemberChanger {
             tell(false, "not leaseholder and leader");
         } else {
             change = Optional.of(wanted);
+            rollCall.forget();
             isProposing = false;
             isAwaitingSupport = false;
             giveUpAtNanos = context.nowNanos() + PATIENCE_NANOS;
@@ -125,14 +132,16 @@ final class MemberChanger {
             end(false, "given up: leadership or time ran out");
         } else if (!host.isLeaseholder()) {
             end(false, "the lease has moved, and with it the change");
-        } else if (isLearnerLost()) {
-            end(false, "the node of the learner is not live");
         } else {
+            if (isLearnerLost()) {
+                change =
+                        Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
+            }
             advance();
         }
     }
 
-    /** Whoever is asked next takes it out, and finds another node. */
+    /** Such a one is taken out like any stray, so that the store can look for another node. */
     private boolean isLearnerLost() {
         RangeDescriptor now = group.state().orElseThrow().descriptor();
         return !isProposing
@@ -172,7 +181,10 @@ final class MemberChanger {
         } else if (wanted.add().isPresent() && !isVoter(now, wanted.add().get())) {
             advanceLearner(now, wanted, wanted.add().get());
         } else if (wanted.remove().isPresent() && now.isOn(wanted.remove().get())) {
-            propose(Members.without(now, wanted.remove().get()));
+            RangeDescriptor next = Members.without(now, wanted.remove().get());
+            if (rollCall.hasQuorumOf(next)) {
+                propose(next);
+            }
         } else {
             end(true, "");
         }
@@ -253,6 +265,38 @@ final class MemberChanger {
         } else if (refused.reason() == ProposalResult.Reason.SUPPORT_BEHIND) {
             isAwaitingSupport = true;
             context.node().views().support().onNextChange(view -> lookAgain.run());
+        }
+    }
+
+    /**
+     * Asks who is there, by an empty entry. A voter that nobody replaces may be one that the quorum
+     * needs: those that have just died are live by their records, and caught up if nothing is
+     * written. Source: CockroachDB {@code FilterUnremovableReplicas}.
+     */
+    private final class RollCall {
+        /** Of the entry; 0 before there is one. */
+        private long index;
+
+        void forget() {
+            index = 0;
+        }
+
+        /** Whether most voters of a descriptor have answered; asks if that has not been done. */
+        boolean hasQuorumOf(RangeDescriptor next) {
+            if (index == 0
+                    && group.core().propose(EmptyPayload.INSTANCE, context.nowNanos())
+                            instanceof ProposalResult.Accepted accepted) {
+                index = accepted.index();
+            }
+            List<ReplicaId> voters = next.replicas().stream()
+                    .filter(ReplicaDescriptor::isVoter)
+                    .map(replica -> ReplicaId.of(replica.replicaId()))
+                    .toList();
+            long answered = group.core().status().followers().stream()
+                    .filter(follower -> follower.matchIndex() >= index
+                            && voters.stream().anyMatch(follower.replica()::is))
+                    .count();
+            return index > 0 && 2 * answered > voters.size();
         }
     }
 

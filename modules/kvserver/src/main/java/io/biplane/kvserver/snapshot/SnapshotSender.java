@@ -120,6 +120,7 @@ final class SnapshotSender {
             return;
         }
         Transfer transfer = underWay.get();
+        transfer.window.heard(nowNanos - transfer.heardAtNanos);
         transfer.heardAtNanos = nowNanos;
         if (reply instanceof Accepted) {
             transfer.isAccepted = true;

@@ -308,6 +308,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
             addressing.release(gone.range());
             replicas.onGone(gone.range(), gone.nextReplicaId());
             replicateQueue.onEnded(gone.range(), true, now());
+            setAlarm();
         } else if (notice instanceof ReplicaNotice.ReplicasChanged ended) {
             replicateQueue.onEnded(ended.range(), ended.isDone(), now());
             setAlarm();
