@@ -36,9 +36,6 @@ class SealedTypesTest {
         OTHERWISE.put(
                 "io.biplane.scenario.timeline.Refusal$ByText",
                 "fits every verb that can be refused");
-        OTHERWISE.put(
-                "io.biplane.raft.port.ProposalResult$Accepted",
-                "who proposes waits for the entry to be applied");
     }
 
     @Test
