@@ -98,7 +98,7 @@ final class FailoverTest {
                 .isZero();
         assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
         assertThat(session.run(
-                        "failover", "--failures", "1", "--only", "zone_loss", "--seed", "56"))
+                        "failover", "--failures", "1", "--only", "zone_loss", "--seed", "119"))
                 .isZero();
         assertThat(session.out()).contains("zone loss: Some ranges needed a second election");
     }
