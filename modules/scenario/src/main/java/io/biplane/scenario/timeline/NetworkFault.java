@@ -105,20 +105,6 @@ public sealed interface NetworkFault extends Verb {
             nodes = List.copyOf(nodes);
         }
 
-        /**
-         * Whether a ring cuts two machines apart. Each reaches its nearest neighbours alone: as few
-         * as make a majority with itself.
-         *
-         * @param ring machines in its order
-         */
-        public static boolean cuts(List<String> ring, String one, String other) {
-            int reach = (ring.size() / 2 + 1) / 2; // to each side: a majority less one, halved
-            int distance = Math.abs(ring.indexOf(one) - ring.indexOf(other));
-            return ring.contains(one)
-                    && ring.contains(other)
-                    && Math.min(distance, ring.size() - distance) > reach;
-        }
-
         @Override
         public VerbFacts facts() {
             return FACTS;

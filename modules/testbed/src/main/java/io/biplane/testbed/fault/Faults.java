@@ -8,7 +8,6 @@ import io.biplane.kernel.network.ActiveRule;
 import io.biplane.kernel.network.Network;
 import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.testbed.cluster.NodeVolume;
 
 import java.util.ArrayList;
@@ -125,7 +124,7 @@ public final class Faults {
         Set<String> cut = new TreeSet<>();
         for (List<String> ring : rings) {
             ring.forEach(from -> ring.stream()
-                    .filter(to -> NetworkFault.PartitionRing.cuts(ring, from, to))
+                    .filter(to -> ringCuts(ring, from, to))
                     .forEach(to -> cut.add(from + ">" + to)));
         }
         String name = rings.stream()
@@ -134,6 +133,20 @@ public final class Faults {
         return begun(
                 name,
                 List.of(network().lose(name, (from, to) -> cut.contains(from + ">" + to) ? 1 : 0)));
+    }
+
+    /**
+     * Whether a ring cuts two machines apart. Each reaches its nearest neighbours alone: as few as
+     * make a majority with itself.
+     *
+     * @param ring machines in its order
+     */
+    public static boolean ringCuts(List<String> ring, String one, String other) {
+        int reach = (ring.size() / 2 + 1) / 2; // to each side: a majority less one, halved
+        int distance = Math.abs(ring.indexOf(one) - ring.indexOf(other));
+        return ring.contains(one)
+                && ring.contains(other)
+                && Math.min(distance, ring.size() - distance) > reach;
     }
 
     /**

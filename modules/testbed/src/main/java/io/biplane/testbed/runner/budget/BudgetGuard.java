@@ -15,6 +15,7 @@ import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.fault.Faults;
 
 import java.util.Comparator;
 import java.util.List;
@@ -162,10 +163,8 @@ public final class BudgetGuard {
                     .ifPresent(largest -> largest.forEach(taken::remove));
             taken.addAll(cutOff((from, to) -> areApart(from, to, sides), cluster, away));
         } else if (verb instanceof NetworkFault.PartitionRing) {
-            taken.addAll(cutOff(
-                    (from, to) -> NetworkFault.PartitionRing.cuts(sides.get(0), from, to),
-                    cluster,
-                    away));
+            taken.addAll(
+                    cutOff((from, to) -> Faults.ringCuts(sides.get(0), from, to), cluster, away));
         } else if (FaultBudget.takesNodesInTurn(verb)) {
             sides.get(0).stream()
                     .min(Comparator.comparing(name -> !away.contains(name)))
