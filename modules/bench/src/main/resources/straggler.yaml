@@ -19,7 +19,8 @@ load:
 
 timeline:
   - { at: 1s, id: slow, slow_network: { from: n1, to: n2, extra: 7s }, for: 500ms }
-  - { at: 1600ms, id: again, kill: n2, for: 50ms }
+  # Before the delay ends: then n1 would send again what it holds.
+  - { at: 1450ms, id: again, kill: n2, for: 200ms }
   - { at: 2s, id: back, mark: back }
 
 warmup: 0s

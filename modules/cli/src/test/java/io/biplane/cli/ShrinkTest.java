@@ -97,6 +97,21 @@ class ShrinkTest {
                 """)).contains("load.kv.keys").doesNotContain("other");
     }
 
+    /** A drain that has only just begun is not over either. */
+    @Test
+    @Tag("slow")
+    void a_step_that_takes_too_long_keeps_its_time_and_its_cause() throws Exception {
+        assertThat(shrunk("""
+                scenario: a drain waits for a transaction
+                clusters: { east: { nodes: 3, storage: heap } }
+                timeline:
+                  - { at: 1s, id: open, abandon_transaction: { node: n3, statement: "SELECT 1" } }
+                  - { at: 2s, id: leave, drain: n3 }
+                horizon: 16s
+                expect: { during leave: { duration: < 8s } }
+                """)).contains("id: open");
+    }
+
     private String shrunk(String scenario) throws Exception {
         Path file = Files.writeString(folder.resolve("given.yaml"), scenario);
         Path out = folder.resolve("small.yaml");

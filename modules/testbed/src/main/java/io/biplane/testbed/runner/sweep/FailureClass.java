@@ -108,7 +108,15 @@ public record FailureClass(Kind kind, String name, String witness)
                         .map(threshold -> new FailureClass(
                                 isTooLittle(threshold) ? Kind.ABSENCE : Kind.THRESHOLD,
                                 threshold.threshold().text(),
-                                "")));
+                                isOnlyCutOff(threshold) ? "the run ended first" : "")));
+    }
+
+    /** Any step breaks a bound of its duration in this way, if the horizon is near enough. */
+    private static boolean isOnlyCutOff(ThresholdResult result) {
+        return result.threshold().metric() instanceof Metric.StepDuration
+                && result.threshold().bound() instanceof Bound.Absolute bound
+                && result.value().stream()
+                        .anyMatch(nanos -> bound.comparison().holds(nanos, bound.limit()));
     }
 
     /** A cluster is to be available; of all else a least value is a wish to see something. */
