@@ -228,7 +228,7 @@ final class Shrinker {
     private boolean fewerStepsWithMoreLoad(Tree loaded) {
         List<Tree> steps = Cuts.steps(best);
         Optional<Tree> load = loaded.at(Cuts.LOAD);
-        if (steps.size() < 2 || load.isEmpty()) {
+        if (steps.isEmpty() || load.isEmpty()) {
             return false;
         }
         Tree busy = Cuts.until(

@@ -478,4 +478,15 @@ class ShrinkerTest {
                 .extracting(TimelineStep::id)
                 .containsExactly("still");
     }
+
+    @Test
+    void the_last_step_goes_too_if_only_the_run_with_little_load_needed_it() throws Exception {
+        Predicate<Scenario> fails = scenario -> has(scenario, "apart")
+                || scenario.load("kv")
+                        .filter(load -> Size.operations(load, scenario.horizonNanos())
+                                .contains(new Operation(3, 17)))
+                        .isPresent();
+
+        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline()).isEmpty();
+    }
 }
