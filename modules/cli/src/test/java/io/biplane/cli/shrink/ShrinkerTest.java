@@ -487,6 +487,9 @@ class ShrinkerTest {
                                 .contains(new Operation(3, 17)))
                         .isPresent();
 
-        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline()).isEmpty();
+        String file = FILE.replaceAll("  other: .*bank.*\n", "");
+
+        assertThat(shrink(engine(fails, any -> false), 1, file).scenario().timeline())
+                .isEmpty();
     }
 }
