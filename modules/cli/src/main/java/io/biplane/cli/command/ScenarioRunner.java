@@ -252,8 +252,6 @@ final class ScenarioRunner {
 
     /** Tells a code host what all files have broken; a file that runs alone does so itself. */
     void annotate() {
-        CodeHost.tell(
-                annotations.sorted(), environment, line -> environment.out().print(line + "\n"));
-        environment.out().flush();
+        CodeHost.tell(annotations.sorted(), environment);
     }
 }

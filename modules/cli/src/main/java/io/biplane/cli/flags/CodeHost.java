@@ -51,6 +51,12 @@ public final class CodeHost {
         }
     }
 
+    /** The same on standard output. */
+    public static void tell(List<Annotation> found, CliEnvironment environment) {
+        tell(found, environment, line -> environment.out().print(line + "\n"));
+        environment.out().flush();
+    }
+
     /** False when the file cannot be written, which costs no result. */
     private static boolean append(Path summary, List<String> rest) {
         // Indented text is shown as it is, whatever stands in it.

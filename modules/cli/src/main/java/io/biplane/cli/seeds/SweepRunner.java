@@ -181,8 +181,6 @@ public final class SweepRunner {
 
     /** Tells a code host what all files have broken; a file that runs alone does so itself. */
     public void annotate() {
-        CodeHost.tell(
-                annotations.sorted(), environment, line -> environment.out().print(line + "\n"));
-        environment.out().flush();
+        CodeHost.tell(annotations.sorted(), environment);
     }
 }

@@ -52,6 +52,12 @@ public record LivenessView(
         return record != null && record.isLive(now);
     }
 
+    /** Whether the node's record is known, and ran out so many nanoseconds ago or more. */
+    public boolean hasExpired(NodeId node, long agoNanos, Timestamp now) {
+        LivenessRecord record = records.get(node);
+        return record != null && !record.expiration().plusNanos(agoNanos).isAfter(now);
+    }
+
     /** Whether the node gives its leases away. */
     public boolean isDraining(NodeId node) {
         LivenessRecord record = records.get(node);
@@ -85,9 +91,7 @@ public record LivenessView(
             return NodeState.DECOMMISSIONED;
         }
         if (!record.isLive(now)) {
-            boolean dead = !record.expiration()
-                    .plusNanos(settings.value(STORE_DEAD).toNanos())
-                    .isAfter(now);
+            boolean dead = hasExpired(node, settings.value(STORE_DEAD).toNanos(), now);
             return dead ? NodeState.DEAD : NodeState.UNAVAILABLE;
         }
         if (record.membership() == Membership.DECOMMISSIONING) {

@@ -58,7 +58,7 @@ final class MemberChanger {
     private final ReplicaContext context;
     private final RaftDriver group;
     private final Host host;
-    private final RollCall rollCall = new RollCall();
+    private final QuorumProbe probe = new QuorumProbe();
     /** Has the replica look again, in a turn of its own. */
     private final Runnable lookAgain;
 
@@ -101,7 +101,7 @@ final class MemberChanger {
             tell(false, "not leaseholder and leader");
         } else {
             change = Optional.of(wanted);
-            rollCall.forget();
+            probe.forget();
             isProposing = false;
             isAwaitingSupport = false;
             giveUpAtNanos = context.nowNanos() + PATIENCE_NANOS;
@@ -182,7 +182,7 @@ final class MemberChanger {
             advanceLearner(now, wanted, wanted.add().get());
         } else if (wanted.remove().isPresent() && now.isOn(wanted.remove().get())) {
             RangeDescriptor next = Members.without(now, wanted.remove().get());
-            if (rollCall.hasQuorumOf(next)) {
+            if (probe.hasQuorumOf(next)) {
                 propose(next);
             }
         } else {
@@ -273,7 +273,7 @@ final class MemberChanger {
      * needs: those that have just died are live by their records, and caught up if nothing is
      * written. Source: CockroachDB {@code FilterUnremovableReplicas}.
      */
-    private final class RollCall {
+    private final class QuorumProbe {
         /** Of the entry; 0 before there is one. */
         private long index;
 

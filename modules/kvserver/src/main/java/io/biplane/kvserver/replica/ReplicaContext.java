@@ -3,6 +3,7 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kvserver.change.RecordsWritten;
@@ -59,14 +60,8 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
 
     /** Whether a node's liveness record is known, and ran out so long ago or longer. */
     boolean hasExpired(NodeId other, long agoNanos) {
-        return node().views()
-                .liveness()
-                .current()
-                .record(other)
-                .filter(record -> !record.expiration()
-                        .plusNanos(agoNanos)
-                        .isAfter(node().views().clock().peek()))
-                .isPresent();
+        Timestamp now = node().views().clock().peek();
+        return node().views().liveness().current().hasExpired(other, agoNanos, now);
     }
 
     long nowNanos() {
