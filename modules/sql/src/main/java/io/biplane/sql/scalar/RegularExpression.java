@@ -7,6 +7,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -14,8 +15,8 @@ import java.util.regex.PatternSyntaxException;
 /**
  * The operators {@code ~ !~ ~* !~*}: whether a part of a text matches. Patterns are those of
  * {@link Pattern}, which agree with PostgreSQL's on what both know of POSIX 1003.2 and Perl, but
- * for the longest match, which makes no difference to whether there is one, and for {@code $},
- * which is put right.
+ * for the longest match, which makes no difference to whether there is one, and for {@code $} and
+ * what stands in brackets, which are put right.
  */
 public final class RegularExpression {
     /**
@@ -23,6 +24,13 @@ public final class RegularExpression {
      * ways, far above any use.
      */
     private static final int STEPS_MAX = 50_000_000;
+
+    private static final Pattern NAMED_CLASS = Pattern.compile("\\[:(\\w*):]");
+
+    /** As Java spells them. Source: PostgreSQL 15 manual §9.7.3.2. */
+    private static final List<String> CLASSES = List.of(
+            "Alnum", "Alpha", "ASCII", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print",
+            "Punct", "Space", "Upper", "XDigit");
 
     private RegularExpression() {}
 
@@ -43,7 +51,7 @@ public final class RegularExpression {
 
     private static boolean finds(String text, String pattern, int flags) {
         try {
-            Matcher matcher = Pattern.compile(exactEnd(pattern), flags).matcher(new Counted(text));
+            Matcher matcher = Pattern.compile(inJava(pattern), flags).matcher(new Counted(text));
             return matcher.find();
         } catch (PatternSyntaxException malformed) {
             throw new SqlException(
@@ -56,19 +64,63 @@ public final class RegularExpression {
     }
 
     /** In Java {@code $} also matches before a last line break; what PostgreSQL means is \\z. */
-    private static String exactEnd(String pattern) {
-        StringBuilder exact = new StringBuilder(pattern.length() + 1);
-        boolean isInBrackets = false;
-        for (int i = 0; i < pattern.length(); i++) {
-            char c = pattern.charAt(i);
-            if (c == '\\' && i + 1 < pattern.length()) {
-                exact.append(c).append(pattern.charAt(++i));
-                continue;
+    private static String inJava(String pattern) {
+        StringBuilder java = new StringBuilder(pattern.length() + 1);
+        int at = 0;
+        while (at < pattern.length()) {
+            char c = pattern.charAt(at++);
+            if (c == '\\' && at < pattern.length()) {
+                java.append(c).append(pattern.charAt(at++));
+            } else if (c == '[') {
+                at = brackets(pattern, at, java.append(c));
+            } else {
+                java.append(c == '$' ? "\\z" : String.valueOf(c));
             }
-            isInBrackets = c == '[' || isInBrackets && c != ']';
-            exact.append(c == '$' && !isInBrackets ? "\\z" : String.valueOf(c));
         }
-        return exact.toString();
+        return java.toString();
+    }
+
+    /**
+     * Appends a bracket expression. In Java a further bracket nests, {@code &&} intersects, and
+     * {@code [:digit:]} is five characters.
+     *
+     * @param from index behind its opening bracket
+     * @return index behind it
+     */
+    private static int brackets(String pattern, int from, StringBuilder java) {
+        int first = pattern.startsWith("^", from) ? from + 1 : from;
+        Matcher named = NAMED_CLASS.matcher(pattern);
+        int at = from;
+        while (at < pattern.length()) {
+            char c = pattern.charAt(at);
+            if (c == ']' && at > first) {
+                java.append(c);
+                return at + 1;
+            }
+            if (c == '[' && named.region(at, pattern.length()).lookingAt()) {
+                java.append(characterClass(named.group(1)));
+                at = named.end();
+            } else if (c == '\\' && at + 1 < pattern.length()) {
+                java.append(pattern, at, at + 2);
+                at += 2;
+            } else {
+                java.append("[]&".indexOf(c) < 0 ? "" : "\\").append(c);
+                at++;
+            }
+        }
+        return at;
+    }
+
+    /** Of ASCII alone, as in the modelled system, and in PostgreSQL with the collation "C". */
+    private static String characterClass(String name) {
+        if (name.equals("word")) {
+            return "\\w";
+        }
+        return CLASSES.stream()
+                .filter(known -> known.toLowerCase(Locale.ROOT).equals(name))
+                .map(known -> "\\p{" + known + "}")
+                .findFirst()
+                .orElseThrow(() -> new PatternSyntaxException("invalid character class", name, -1));
     }
 
     /** A text that ends a match which looks at it too often. State: how often it was looked at. */

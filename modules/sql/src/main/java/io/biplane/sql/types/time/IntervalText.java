@@ -80,7 +80,7 @@ final class IntervalText {
         Matcher matcher = PART.matcher(parts);
         int end = 0;
         while (end < parts.length()) {
-            if (!matcher.find(end) || matcher.start() != end || !addPart(matcher, sum)) {
+            if (!matcher.region(end, parts.length()).lookingAt() || !addPart(matcher, sum)) {
                 return false;
             }
             end = matcher.end();
@@ -120,7 +120,7 @@ final class IntervalText {
         int end = 0;
         boolean isTime = false;
         while (end < text.length()) {
-            if (!matcher.find(end) || matcher.start() != end) {
+            if (!matcher.region(end, text.length()).lookingAt()) {
                 return false;
             }
             isTime |= matcher.group("time") != null;
