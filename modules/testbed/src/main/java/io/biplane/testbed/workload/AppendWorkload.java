@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -187,10 +188,24 @@ public final class AppendWorkload implements Workload {
                 rows -> lists(keys, rows));
     }
 
-    /** What was read of some lists; one without a row is empty. */
+    /**
+     * What was read of some lists; one without a row is empty. A row that was not asked for, comes
+     * twice or out of order is told as an element of the first list that nobody appended.
+     *
+     * @param keys ascending
+     */
     private static List<Object> lists(List<Long> keys, List<List<Object>> rows) {
         Map<Object, List<String>> found = new LinkedHashMap<>();
-        rows.forEach(row -> found.put(row.get(0), List.of(((String) row.get(1)).split(","))));
+        int last = -1;
+        for (List<Object> row : rows) {
+            int place = keys.indexOf(row.get(0));
+            if (place <= last) {
+                found.put(keys.get(0), List.of("stray row of key " + row.get(0)));
+                break;
+            }
+            last = place;
+            found.put(row.get(0), List.of(Objects.toString(row.get(1), "NULL").split(",", -1)));
+        }
         return keys.stream()
                 .map(key -> (Object)
                         List.of("r", key, found.getOrDefault(key, Collections.emptyList())))

@@ -93,7 +93,7 @@ public final class KvWorkload implements Workload {
         List<ClientOperation> reads = new ArrayList<>();
         for (long offset = 0; offset < options.keys; offset += FINAL_READ_ROWS) {
             reads.add(ClientOperation.read(
-                    "read-final", sql, List.of(offset), offset, KvWorkload::finalRows));
+                    "read-final", sql, List.of(offset), offset, this::finalRows));
         }
         return reads;
     }
@@ -104,16 +104,17 @@ public final class KvWorkload implements Workload {
                 selects.get(statement),
                 List.of(key),
                 withValue(key, Optional.empty()),
-                rows -> withValue(key, firstValue(rows)));
+                rows -> withValue(key, valueOf(rows)));
     }
 
-    private static Optional<String> firstValue(List<List<Object>> rows) {
-        return rows.isEmpty()
-                ? Optional.empty()
-                : Optional.of(token((String) rows.get(0).get(0)));
+    /** Several rows of one key make a value that nobody wrote. */
+    private Optional<String> valueOf(List<List<Object>> rows) {
+        return rows.stream()
+                .map(row -> token((String) row.get(0)))
+                .reduce((a, b) -> a + " and " + b);
     }
 
-    private static List<Object> finalRows(List<List<Object>> rows) {
+    private List<Object> finalRows(List<List<Object>> rows) {
         List<Object> pairs = new ArrayList<>(rows.size());
         for (List<Object> row : rows) {
             pairs.add(List.of(row.get(0), token((String) row.get(1))));
@@ -130,13 +131,16 @@ public final class KvWorkload implements Workload {
     }
 
     /**
-     * No client writes NULL, or a value without a space: whoever reads one has found something, and
-     * has to be able to say so.
+     * A value without its padding. No client writes NULL, or pads in another way: whoever reads
+     * that has found something, and tells it as a value that nobody wrote.
      */
-    private static String token(String padded) {
-        return padded == null
-                ? "NULL"
-                : padded.indexOf(' ') < 0 ? padded : padded.substring(0, padded.indexOf(' '));
+    private String token(String padded) {
+        if (padded == null) {
+            return "NULL";
+        }
+        int space = padded.indexOf(' ');
+        String token = space < 0 ? padded : padded.substring(0, space);
+        return padded(token).equals(padded) ? token : token + " (not as written)";
     }
 
     /**

@@ -6,6 +6,8 @@ import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,5 +85,17 @@ class AppendWorkloadTest {
                 .hasSize(6)
                 .map(Object::toString)
                 .contains("[r, -1, [1/1a, 2/4b]]", "[r, 3, []]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, -1", "2, 1", "1, 7"})
+    void a_row_twice_or_out_of_order_or_not_asked_for_is_an_element_that_nobody_appended(
+            long first, long second) {
+        ClientOperation all = WORKLOAD.finalReads().get(0);
+        Step.Result result = (Step.Result)
+                all.first().then().apply(List.of(List.of(first, "1/1a"), List.of(second, "2/1a")));
+        assertThat((List<?>) result.value())
+                .map(Object::toString)
+                .contains("[r, -3, [stray row of key " + second + "]]");
     }
 }
