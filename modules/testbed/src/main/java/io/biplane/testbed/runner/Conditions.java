@@ -34,8 +34,9 @@ final class Conditions {
                     .orElseGet(() -> recorder.isFinalized(cluster.fullName(name)));
         }
         if (condition instanceof Condition.AllBinaries binaries) {
-            List<SimNode> running =
-                    world.clusters().nodes().stream().filter(SimNode::isRunning).toList();
+            List<SimNode> running = world.clusters().nodes().stream()
+                    .filter(node -> node.isRunning() && node.location().isMember())
+                    .toList();
             return !running.isEmpty()
                     && running.stream()
                             .allMatch(node -> node.binary().isAtLeast(binaries.version()));
@@ -44,7 +45,7 @@ final class Conditions {
         if (node.node() instanceof Target.Group group
                 && group.kind() == Target.GroupKind.ANY_NODE) {
             // Nothing is drawn here: a draw is among nodes that run, and would miss the one meant.
-            return targets.nodesOf(group).stream().anyMatch(some -> is(some, node.state()));
+            return targets.membersOf(group).stream().anyMatch(some -> is(some, node.state()));
         }
         return targets.resolve(step, List.of(List.of(node.node())), any -> true)
                 .filter(sides -> sides.get(0).stream()

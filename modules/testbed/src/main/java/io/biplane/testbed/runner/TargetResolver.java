@@ -305,8 +305,14 @@ final class TargetResolver {
         return node.flatMap(cluster::nodeOf).filter(SimNode::isRunning).map(SimNode::name);
     }
 
-    /** Those among which a group is found: of its cluster, or of all. */
-    List<SimNode> nodesOf(Target.Group group) {
+    /** Those among which a group is found: of its cluster, or of all; none is decommissioned. */
+    List<SimNode> membersOf(Target.Group group) {
+        return nodesOf(group).stream()
+                .filter(node -> node.location().isMember())
+                .toList();
+    }
+
+    private List<SimNode> nodesOf(Target.Group group) {
         return group.cluster().isEmpty()
                 ? clusters.nodes()
                 : clusters.named(group.cluster()).nodes();
@@ -314,14 +320,14 @@ final class TargetResolver {
 
     private List<String> group(Target.Group group, Others others, Draw draw) {
         Set<String> named = others.named();
-        List<SimNode> meant = nodesOf(group);
         return switch (group.kind()) {
-            case ALL_NODES -> names(meant);
+            case ALL_NODES -> names(membersOf(group));
+            // A decommissioned node may still run, and has to be on some side of a cut.
             case OTHERS ->
-                names(meant.stream()
+                names(nodesOf(group).stream()
                         .filter(node -> !named.contains(node.name()))
                         .toList());
-            case ANY_NODE -> draw.of(meant, 1, named);
+            case ANY_NODE -> draw.of(membersOf(group), 1, named);
             case ANY_MINORITY ->
                 (group.cluster().isEmpty()
                                 ? clusters.all()
@@ -361,7 +367,7 @@ final class TargetResolver {
             Map<String, Long> numbers = new TreeMap<>();
             meant.forEach(node -> numbers.put(node.name(), number(node)));
             return meant.stream()
-                    .filter(node -> node.isRunning() && node.location().isMember())
+                    .filter(SimNode::isRunning)
                     .filter(node -> !named.contains(node.name()))
                     .filter(legal)
                     .map(SimNode::name)
