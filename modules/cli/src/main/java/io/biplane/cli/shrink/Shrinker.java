@@ -227,8 +227,8 @@ final class Shrinker {
      */
     private boolean fewerStepsWithMoreLoad(Tree loaded) {
         List<Tree> steps = Cuts.steps(best);
-        Optional<Tree> load = loaded.at(Cuts.LOAD);
-        if (steps.isEmpty() || load.isEmpty()) {
+        Optional<Tree> load = loaded.at(Cuts.LOAD).map(this::runnable);
+        if (steps.isEmpty() || load.filter(some -> !some.keys().isEmpty()).isEmpty()) {
             return false;
         }
         Tree busy = Cuts.until(
@@ -245,6 +245,22 @@ final class Shrinker {
             boldly(best, scenario().horizonNanos());
         }
         return hasFewer;
+    }
+
+    /** Those of some loads for which the smallest file still has a virtual cluster and gateways. */
+    private Tree runnable(Tree loads) {
+        Tree runnable = loads;
+        for (String name : loads.keys()) {
+            boolean runs = Overlay.set(
+                            best,
+                            List.of(Cuts.LOAD, name),
+                            loads.at(name).orElseThrow(),
+                            any -> true)
+                    .flatMap(file -> judge.read(text(Cuts.until(file, scenario().horizonNanos()))))
+                    .isPresent();
+            runnable = runs ? runnable : Overlay.without(runnable, List.of(name));
+        }
+        return runnable;
     }
 
     /** Keys that a file may have and need not. */

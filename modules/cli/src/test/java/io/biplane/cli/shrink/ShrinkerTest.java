@@ -473,8 +473,10 @@ class ShrinkerTest {
     void a_step_goes_that_only_the_run_without_load_needed() throws Exception {
         Predicate<Scenario> fails = scenario -> has(scenario, "still")
                 && (has(scenario, "apart") || scenario.load("kv").isPresent());
+        // What is expected of a load would keep it.
+        String file = FILE.substring(0, FILE.indexOf("expect:"));
 
-        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline())
+        assertThat(shrink(engine(fails, any -> false), 1, file).scenario().timeline())
                 .extracting(TimelineStep::id)
                 .containsExactly("still");
     }
@@ -487,9 +489,6 @@ class ShrinkerTest {
                                 .contains(new Operation(3, 17)))
                         .isPresent();
 
-        String file = FILE.replaceAll("  other: .*bank.*\n", "");
-
-        assertThat(shrink(engine(fails, any -> false), 1, file).scenario().timeline())
-                .isEmpty();
+        assertThat(shrink(engine(fails, any -> false), 1).scenario().timeline()).isEmpty();
     }
 }
