@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -39,11 +40,15 @@ public final class BiplaneExtension
                 plan.scenario().ownClasses(),
                 RealTimeAllowed.class);
         RealTimeUse.refuse(code);
-        LostAssertions.refuse(code);
+        TestCode whole = code.withWhatIsAllowed();
+        LostAssertions.refuse(whole);
+        Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
         if (plan.only().isPresent()) {
-            return Stream.of(SeedInvocation.wanted(plan, plan.only().get()));
+            return Stream.of(SeedInvocation.wanted(
+                    plan,
+                    plan.only().get(),
+                    Optional.of(search).filter(own -> plan.range().isPinned())));
         }
-        Search search = new Search(plan, code.lastTexts(Expect.class, "sometimes"));
         // The search comes first, so that a seed has the same number when it is found and when it
         // is kept (docs/decisions/0318). What it finds is known when it is over, and asked for
         // then.

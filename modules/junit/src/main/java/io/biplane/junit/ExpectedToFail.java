@@ -33,8 +33,8 @@ public @interface ExpectedToFail {
 
     /**
      * Words that the failure has, so that no other one passes for it: the name of a check, or some
-     * of an assertion's message. Each check under {@code always} that is broken has to have one of
-     * them too. None: any.
+     * of an assertion's message. Whatever else is wrong with the run, a check, a bound or another
+     * assertion, has to have one of them too. None: any.
      */
     String[] saying() default {};
 }

@@ -54,6 +54,11 @@ final class FailureText {
         return broken.isEmpty() ? findings(result, Outcome.UNKNOWN) : broken;
     }
 
+    /** Each check and bound that is broken, with its variant. */
+    static Stream<String> broken(RunResult result) {
+        return result.variants().stream().flatMap(variant -> findings(variant, Outcome.BROKEN));
+    }
+
     private static String findings(RunResult result, Outcome outcome) {
         return result.variants().stream()
                 .flatMap(variant -> findings(variant, outcome))

@@ -49,11 +49,16 @@ final class Search {
     Search(TestPlan plan, List<String> claimed) {
         this.plan = plan;
         claimed.forEach(claim -> claims.add(claim, false));
-        this.kept = plan.corpus().seeds();
+        plan.scenario().bounds().forEach(claim -> claims.add(claim, false));
+        this.kept = plan.only().isPresent() ? List.of() : plan.corpus().seeds();
     }
 
     TestPlan plan() {
         return plan;
+    }
+
+    Claims claims() {
+        return claims;
     }
 
     List<Long> kept() {
@@ -134,15 +139,16 @@ final class Search {
         }
     }
 
-    private void refuseWhatShowsNothing(List<TrialResult> results) {
+    /** @param results of all seeds of the test, none of them broken */
+    void refuseWhatShowsNothing(List<TrialResult> results) {
         plan.knownBug().ifPresent(bug -> {
-            throw failure("none of " + plan.seeds() + " seeds shows what is expected to fail: "
+            throw failure("none of " + results.size() + " seeds shows what is expected to fail: "
                     + bug.value()
                     + "; take @ExpectedToFail off if that is mended, else give it more seeds");
         });
         List<String> never = claims.neverTrue();
         if (!never.isEmpty()) {
-            throw failure("vacuous: with none of " + plan.seeds() + " seeds "
+            throw failure("vacuous: with none of " + results.size() + " seeds "
                     + String.join(", and with none ", never));
         }
         if (results.stream().allMatch(one -> one.verdict() == SwarmRun.Verdict.VACUOUS)) {

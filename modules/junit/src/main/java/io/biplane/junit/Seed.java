@@ -11,8 +11,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a {@link BiplaneTest} with this seed alone, as {@code -Dbiplane.seed} does. Beside
- * {@code seeds} or {@code budget} it is refused.
+ * Runs a {@link BiplaneTest} with this seed alone, as {@code -Dbiplane.seed} does, but it has to
+ * show all that seeds together have to. Beside {@code seeds} or {@code budget} it is refused.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

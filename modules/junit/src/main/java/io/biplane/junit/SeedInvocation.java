@@ -32,6 +32,8 @@ import java.util.Optional;
  * @param expected the kind of failure it showed before; empty when it may hold
  * @param limit how long it may take to make a failure smaller
  * @param begins is told when it does
+ * @param alone the search that it stands for, whose claims it has to make true; empty when it is
+ *     one seed of many
  */
 record SeedInvocation(
         TestPlan plan,
@@ -39,11 +41,13 @@ record SeedInvocation(
         String why,
         String expected,
         Shrinking.Limit limit,
-        Runnable begins)
+        Runnable begins,
+        Optional<Search> alone)
         implements TestTemplateInvocationContext {
     /** The one that was asked for. */
-    static SeedInvocation wanted(TestPlan plan, TestPlan.Wanted wanted) {
-        return new SeedInvocation(plan, wanted, "", "", Shrinking.Limit.ofWanted(plan), () -> {});
+    static SeedInvocation wanted(TestPlan plan, TestPlan.Wanted wanted, Optional<Search> alone) {
+        return new SeedInvocation(
+                plan, wanted, "", "", Shrinking.Limit.ofWanted(plan), () -> {}, alone);
     }
 
     /** One that failed in an earlier run. */
@@ -54,7 +58,8 @@ record SeedInvocation(
                 "failed before",
                 search.kindOf(seed),
                 Shrinking.Limit.ofRuns(search.plan()),
-                search::tell);
+                search::tell,
+                Optional.empty());
     }
 
     /** One that failed in this run's search. */
@@ -66,7 +71,8 @@ record SeedInvocation(
                 found.kind() + times,
                 found.kind(),
                 Shrinking.Limit.of(search),
-                search::tell);
+                search::tell,
+                Optional.empty());
     }
 
     @Override
@@ -83,7 +89,8 @@ record SeedInvocation(
         begins.run();
         long seed = wanted.seed();
         Path folder = plan.folders().report(plan.test().ofPackage(), seed);
-        Trial trial = new Trial(plan, new TestBody(context), new Claims());
+        Trial trial = new Trial(
+                plan, new TestBody(context), alone.map(Search::claims).orElseGet(Claims::new));
         Run run = reported(trial, wanted.part(), folder);
         TrialResult result = run.result();
         if (result.isBroken()) {
@@ -124,6 +131,7 @@ record SeedInvocation(
         result.skipped().ifPresent(assumption -> {
             throw assumption;
         });
+        alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
     }
 
     private String notKept(TrialResult failed) {
@@ -138,8 +146,8 @@ record SeedInvocation(
             return "\nThis is not what @ExpectedToFail expects: it does not say '"
                     + String.join("' or '", unsaid.get().saying()) + "' of all that is broken.\n";
         }
-        return failed.origin()
-                .filter(thrown -> plan.knownBug().isPresent() && !plan.isKnownBug(failed))
+        return plan.knownBug()
+                .flatMap(failed::unexpected)
                 .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"
                         + (thrown instanceof AssertionError
                                 ? ".\n"

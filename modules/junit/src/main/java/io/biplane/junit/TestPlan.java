@@ -51,8 +51,9 @@ record TestPlan(
      * @param only what runs alone
      * @param budgetNanos real time after which no further seed begins; {@link Long#MAX_VALUE} for
      *     none
+     * @param isPinned whether the test itself names its only seed, so that no other shows anything
      */
-    record SeedRange(int count, Optional<Wanted> only, long budgetNanos) {}
+    record SeedRange(int count, Optional<Wanted> only, long budgetNanos, boolean isPinned) {}
 
     /** One seed, or some of its run. */
     record Wanted(long seed, Part part) {}
@@ -102,6 +103,7 @@ record TestPlan(
         }
         seed.ifPresent(one -> refuseBeside(name, method, one));
         OptionalLong only = Setting.number(context, "biplane.seed", 0, Long.MAX_VALUE);
+        String part = context.getConfigurationParameter("biplane.only").orElse("");
         return new TestPlan(
                 name,
                 scenario(elements, name),
@@ -112,9 +114,9 @@ record TestPlan(
                                 only.isPresent()
                                         ? Optional.of(only.getAsLong())
                                         : seed.map(Seed::value),
-                                context.getConfigurationParameter("biplane.only")
-                                        .orElse("")),
-                        budget(name, test.budget())),
+                                part),
+                        budget(name, test.budget()),
+                        seed.isPresent() && only.isEmpty() && part.isBlank()),
                 Folders.of(context),
                 AnnotationSupport.findAnnotation(method, ExpectedToFail.class));
     }

@@ -33,12 +33,14 @@ import java.util.stream.Stream;
  * @param ownClasses its workloads and checkers that are the test's own
  * @param hasStory whether it goes on to a horizon of its own
  * @param sometimes what has to happen with one seed at least, by variant; the file has it no more
+ * @param bounds a claim for each that it was judged; a seed of a swarm leaves one out with its step
  */
 record TestScenario(
         ScenarioFile file,
         List<Class<?>> ownClasses,
         boolean hasStory,
-        Map<String, List<Coverage>> sometimes) {
+        Map<String, List<Coverage>> sometimes,
+        List<String> bounds) {
     /** What a test without a file has. */
     private static final String DEFAULT = """
             scenario: %s
@@ -229,13 +231,24 @@ record TestScenario(
                     file = file.withoutSometimes();
                 }
                 return new TestScenario(
-                        isSwarming ? file.swarming() : file, own, !path.isEmpty(), sometimes);
+                        isSwarming ? file.swarming() : file,
+                        own,
+                        !path.isEmpty(),
+                        sometimes,
+                        isSwarming ? bounds(file.withoutAsWritten()) : List.of());
             } catch (InvalidScenario invalid) {
                 throw TestPlan.refused(
                         test,
                         (clients.isEmpty() ? "" : "with what @Clients says ")
                                 + "its scenario has mistakes\n" + invalid.getMessage());
             }
+        }
+
+        private static List<String> bounds(ScenarioFile file) throws InvalidScenario {
+            return file.scenarios(file.seed()).stream()
+                    .flatMap(one -> one.thresholds().stream()
+                            .map(bound -> Trial.judged(bound, one.variant())))
+                    .toList();
         }
 
         private String text() {

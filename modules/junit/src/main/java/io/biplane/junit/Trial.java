@@ -12,10 +12,12 @@ import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.RunningTest;
 import io.biplane.junit.threads.SeedThread;
 import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
@@ -42,9 +44,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Runs a test with one seed: once for each variant that is compared. */
 final class Trial {
@@ -125,15 +129,32 @@ final class Trial {
         ScenarioFile file = file(seed, part);
         RunHeader header = header(file, seed, part);
         folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
+        Iterator<Scenario> variants = header.scenarios().iterator();
+        Supplier<Run> next = () -> untilOneThrows(
+                variants, request(header, folder), () -> new Leader(file, seed, part));
+        Run told = next.get();
+        // A known bug in one variant says nothing of those behind it.
+        while (variants.hasNext() && plan.isKnownBug(told.result())) {
+            Run later = next.get();
+            told = later.result().isBroken() && !plan.isKnownBug(later.result()) ? later : told;
+        }
+        return told;
+    }
+
+    /** @param variants one at least; those behind a failure of the test are left in it */
+    private Run untilOneThrows(
+            Iterator<Scenario> variants, RunRequest request, Supplier<Leader> leaders) {
+        RunHeader header = request.header();
+        long seed = header.first().seed();
         List<VariantResult> results = new ArrayList<>();
         List<VariantResult> counted = new ArrayList<>();
-        Leader leader = new Leader(file, seed, part);
-        for (Scenario scenario : header.scenarios()) {
-            leader = new Leader(file, seed, part);
+        Leader leader = leaders.get();
+        while (variants.hasNext()) {
+            Scenario scenario = variants.next();
+            leader = leaders.get();
             VariantResult result;
             try {
-                result = new BiplaneEngine()
-                        .drive(request(header, folder), scenario, leader, RunObserver.NONE);
+                result = new BiplaneEngine().drive(request, scenario, leader, RunObserver.NONE);
             } catch (RunCrashed crash) {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
@@ -179,10 +200,14 @@ final class Trial {
     private void claimBounds(VariantResult result) {
         for (ThresholdResult bound : result.findings().thresholds()) {
             claims.add(
-                    "there was something to judge '" + bound.threshold().text() + "' by"
-                            + with(result.variant().label()),
+                    judged(bound.threshold(), result.variant()),
                     bound.outcome() != Outcome.UNKNOWN);
         }
+    }
+
+    /** The claim that a bound was tried. */
+    static String judged(Threshold bound, Variant variant) {
+        return "there was something to judge '" + bound.text() + "' by" + with(variant.label());
     }
 
     private static String with(String variant) {

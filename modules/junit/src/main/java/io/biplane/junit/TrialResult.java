@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  * @param detail what was wrong with this very seed
  * @param run its result; empty when the simulation did not come to its end
  * @param cause what was thrown, by the test or the simulation
+ * @param besides what else the test has thrown, or has been complained of
  */
 record TrialResult(
         long seed,
@@ -39,9 +42,12 @@ record TrialResult(
         String kind,
         String detail,
         Optional<RunResult> run,
-        Optional<Throwable> cause) {
+        Optional<Throwable> cause,
+        List<Throwable> besides) {
     /** Name of the check that stands for what a test has thrown. */
     private static final String THE_TEST = "the test";
+
+    private static final String AND_THEN = "\nand then: ";
 
     /** Of a test that returned. */
     static TrialResult of(RunResult result) {
@@ -52,13 +58,14 @@ record TrialResult(
                 run.failure().map(Object::toString).orElse(""),
                 FailureText.findings(result),
                 Optional.of(result),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Of a test that returned, and has no cluster to judge. */
     static TrialResult held(long seed) {
         return new TrialResult(
-                seed, SwarmRun.Verdict.HELD, "", "", Optional.empty(), Optional.empty());
+                seed, SwarmRun.Verdict.HELD, "", "", Optional.empty(), Optional.empty(), List.of());
     }
 
     /** Of a test that threw; an assumption that does not hold is no failure. */
@@ -66,17 +73,27 @@ record TrialResult(
             TestName test, long seed, Optional<RunResult> result, Throwable thrown) {
         if (thrown instanceof TestAbortedException) {
             return new TrialResult(
-                    seed, SwarmRun.Verdict.VACUOUS, "", "", result, Optional.of(thrown));
+                    seed, SwarmRun.Verdict.VACUOUS, "", "", result, Optional.of(thrown), List.of());
         }
         // All that is thrown inside a simulation comes out of it in the same wrapper.
         Throwable origin = RunCrashed.origin(thrown);
+        List<Throwable> besides = AlsoFailed.behind(thrown);
         return new TrialResult(
                 seed,
                 SwarmRun.Verdict.BROKEN,
                 origin.getClass().getSimpleName() + Place.of(test.type(), origin),
-                String.valueOf(thrown.getMessage()),
+                thrown.getMessage()
+                        + besides.stream()
+                                .map(other -> AND_THEN + told(test, other))
+                                .collect(Collectors.joining()),
                 result,
-                Optional.of(thrown));
+                Optional.of(thrown),
+                besides);
+    }
+
+    private static String told(TestName test, Throwable thrown) {
+        return thrown.getClass().getSimpleName() + Place.of(test.type(), thrown) + ": "
+                + thrown.getMessage();
     }
 
     /** Of a run that an invariant, or a mistake in the simulator, ended. */
@@ -88,12 +105,13 @@ record TrialResult(
                 run.failures().get(0).toString(),
                 run.crash(),
                 crash.result(header),
-                Optional.of(crash));
+                Optional.of(crash),
+                List.of());
     }
 
     /**
-     * Of a test that failed in the last variant of a run. A check that is broken there is worse,
-     * and may be the reason.
+     * Of a test that failed in the last variant of a run. A check that is broken there or before is
+     * worse, and may be the reason.
      */
     static TrialResult failed(TestName test, RunResult result, Throwable thrown) {
         long seed = result.header().first().seed();
@@ -104,12 +122,20 @@ record TrialResult(
         Optional<RunResult> told = Optional.of(RunResult.of(result.header(), variants));
         String label = last.variant().label();
         String detail = (label.isEmpty() ? "" : label + ": ") + own.detail;
-        if (last.verdict() != RunVerdict.FAILED) {
-            return new TrialResult(seed, own.verdict, own.kind, detail, told, own.cause);
+        if (result.verdict() != RunVerdict.FAILED) {
+            return new TrialResult(
+                    seed, own.verdict, own.kind, detail, told, own.cause, own.besides);
         }
-        TrialResult worse = of(RunResult.of(result.header(), List.of(last)));
+        TrialResult worse = of(result);
         String both = worse.detail + "\nthe test has failed too: " + own.kind + "\n" + detail;
-        return new TrialResult(seed, worse.verdict, worse.kind, both, told, Optional.empty());
+        return new TrialResult(
+                seed,
+                worse.verdict,
+                worse.kind,
+                both,
+                told,
+                Optional.empty(),
+                own.allThrown().toList());
     }
 
     /** For the report, which would say that all has held. */
@@ -132,7 +158,7 @@ record TrialResult(
 
     /** The same, told with more. */
     TrialResult with(String more) {
-        return new TrialResult(seed, verdict, kind, detail + more, run, cause);
+        return new TrialResult(seed, verdict, kind, detail + more, run, cause, besides);
     }
 
     /**
@@ -156,26 +182,33 @@ record TrialResult(
         return cause.map(thrown -> RunCrashed.origin(thrown));
     }
 
-    /** Whether this failure may be a known bug, rather than a mistake of the test itself. */
-    boolean shows(ExpectedToFail bug) {
-        return says(bug)
-                && origin().map(thrown -> InvariantViolation.isIn(thrown)
-                                || (bug.throwing().isInstance(thrown)
-                                        && !(thrown instanceof TestMistake)))
-                        .orElse(true);
+    private Stream<Throwable> allThrown() {
+        return Stream.concat(cause.stream(), besides.stream()).map(RunCrashed::origin);
     }
 
-    /** Whether it has words of a known bug, and each promise that it breaks has. */
+    /** Whether this failure may be a known bug and no more, rather than a mistake of the test. */
+    boolean shows(ExpectedToFail bug) {
+        return says(bug) && unexpected(bug).isEmpty();
+    }
+
+    /** The first that was thrown and cannot be a known bug, whatever it says. */
+    Optional<Throwable> unexpected(ExpectedToFail bug) {
+        return allThrown()
+                .filter(thrown -> !InvariantViolation.isIn(thrown))
+                .filter(thrown ->
+                        !bug.throwing().isInstance(thrown) || thrown instanceof TestMistake)
+                .findFirst();
+    }
+
+    /** Whether it has words of a known bug, and each thing that is wrong besides has. */
     boolean says(ExpectedToFail bug) {
-        Stream<String> promises = run.stream()
-                .flatMap(result -> result.variants().stream())
-                .flatMap(variant -> variant.findings().checks().stream())
-                .filter(check -> check.kind() == CheckResult.Kind.ALWAYS
-                        && check.outcome() == Outcome.BROKEN
-                        && !check.name().equals(THE_TEST))
-                .map(check -> check.name() + ": " + check.detail());
+        List<String> texts = new ArrayList<>(List.of(kind + "\n" + detail.split(AND_THEN, 2)[0]));
+        besides.forEach(thrown -> texts.add(thrown.toString()));
+        run.ifPresent(result -> FailureText.broken(result)
+                .filter(finding -> !finding.contains(THE_TEST + ": "))
+                .forEach(texts::add));
         return bug.saying().length == 0
-                || Stream.concat(Stream.of(kind + "\n" + detail), promises)
+                || texts.stream()
                         .allMatch(text -> Stream.of(bug.saying()).anyMatch(text::contains));
     }
 

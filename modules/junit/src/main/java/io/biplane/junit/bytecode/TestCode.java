@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +29,18 @@ public final class TestCode {
     private final ReachedCode code;
     private final List<Reference> references = new ArrayList<>();
 
-    private TestCode(Method method, List<Class<?>> classes, Class<? extends Annotation> allowed) {
+    /** Reads the same test again, with another annotation of what is not to be read. */
+    private final Function<Class<? extends Annotation>, TestCode> again;
+
+    /** What no code has. */
+    private @interface Nothing {}
+
+    private TestCode(
+            Method method,
+            List<Class<?>> classes,
+            List<Class<?>> others,
+            Class<? extends Annotation> allowed) {
+        this.again = other -> read(method, classes, others, other);
         Class<?> test = classes.get(classes.size() - 1);
         this.name = test.getSimpleName() + "." + method.getName();
         this.outermost = Type.getInternalName(method.getDeclaringClass().getNestHost());
@@ -49,7 +61,7 @@ public final class TestCode {
             List<Class<?>> classes,
             List<Class<?>> others,
             Class<? extends Annotation> allowed) {
-        TestCode test = new TestCode(method, classes, allowed);
+        TestCode test = new TestCode(method, classes, others, allowed);
         List<Class<?>> read = classes.stream()
                 .takeWhile(type -> !type.isAnnotationPresent(allowed))
                 .toList();
@@ -60,6 +72,11 @@ public final class TestCode {
         others.forEach(test::addWhole);
         test.references.addAll(test.code.references());
         return test;
+    }
+
+    /** The same test, of which nothing is left unread. */
+    public TestCode withWhatIsAllowed() {
+        return again.apply(Nothing.class);
     }
 
     /** The constant texts that are the last argument of a static method where it is called. */

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.extension.ExecutableInvoker;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.opentest4j.TestAbortedException;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -29,7 +28,7 @@ public final class TestBody {
     /**
      * Makes an instance, calls what comes before the test, the test, and what comes after it.
      *
-     * @return what was thrown first; an assumption that does not hold only when nothing failed
+     * @return what was thrown, as {@link AlsoFailed#firstOf} tells it
      */
     public Optional<Throwable> run() {
         List<Throwable> thrown = new ArrayList<>();
@@ -51,11 +50,7 @@ public final class TestBody {
                         .forEach(method -> attempt(thrown, () -> invoker.invoke(method, instance)));
             }
         }
-        return thrown.stream()
-                .filter(one -> !(one instanceof TestAbortedException))
-                .findFirst()
-                .or(() -> thrown.stream().findFirst())
-                .map(injected::explained);
+        return AlsoFailed.firstOf(thrown.stream().map(injected::explained).toList());
     }
 
     /** Anything a test throws is its failure. */

@@ -6,6 +6,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
@@ -104,11 +105,18 @@ public record Part(
         }
         Tree tree = whole.shortened(seed);
         if (steps.isPresent()) {
+            List<String> drawn = whole.scenarios(seed).stream()
+                    .flatMap(variant -> variant.timeline().stream())
+                    .map(TimelineStep::id)
+                    .toList();
             List<Tree> kept = new ArrayList<>();
             for (Tree written : Cuts.steps(tree)) {
-                written.at(StepKeys.ID.name())
-                        .flatMap(id -> step(((Tree.Scalar) id).text()))
-                        .ifPresent(step -> kept.add(step.of(written)));
+                String id = ((Tree.Scalar) written.at(StepKeys.ID.name()).orElseThrow()).text();
+                // What the seed omits does not take place, and 'omit' still names it.
+                Optional<Tree> stays = drawn.contains(id)
+                        ? step(id).map(step -> step.of(written))
+                        : Optional.of(written);
+                stays.ifPresent(kept::add);
             }
             tree = Cuts.withSteps(tree, kept);
         }

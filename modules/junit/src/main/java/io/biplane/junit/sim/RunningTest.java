@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.RunIsOver;
@@ -12,13 +13,12 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.runner.driven.DrivenRun;
 
-import org.opentest4j.TestAbortedException;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The run that a test leads on this thread. */
 public final class RunningTest {
@@ -102,9 +102,8 @@ public final class RunningTest {
         here.crash.ifPresent(thrown -> {
             throw thrown;
         });
-        return failure.filter(thrown -> !(thrown instanceof TestAbortedException))
-                .or(() -> here.complaints.stream().findFirst())
-                .or(() -> failure);
+        return AlsoFailed.firstOf(
+                Stream.concat(failure.stream(), here.complaints.stream()).toList());
     }
 
     /** An error to throw, which fails this thread's test whoever catches it, as Akka may. */

@@ -1,6 +1,7 @@
 package io.biplane.scenario.model;
 
 import io.biplane.scenario.expect.Expectations;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 
@@ -75,5 +76,12 @@ public record Scenario(
      */
     public List<TimelineStep> steps(String idOrVerb) {
         return TimelineStep.meant(idOrVerb, timeline);
+    }
+
+    /** The bounds that are expected of this variant. */
+    public List<Threshold> thresholds() {
+        return expectations().thresholds().stream()
+                .filter(bound -> bound.scope().variant().map(variant()::has).orElse(true))
+                .toList();
     }
 }

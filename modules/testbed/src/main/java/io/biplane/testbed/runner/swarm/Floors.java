@@ -88,11 +88,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             Map<String, Boolean> isJudged = new TreeMap<>();
             // A seed leaves a bound out with its step, so all seeds may have.
             for (Scenario written : swarm.files().get(0).header().scenarios()) {
-                written.expectations().thresholds().stream()
-                        .filter(bound -> bound.scope()
-                                .variant()
-                                .map(written.variant()::has)
-                                .orElse(true))
+                written.thresholds()
                         .forEach(bound ->
                                 isJudged.put(name(bound, written.variant().label()), false));
             }

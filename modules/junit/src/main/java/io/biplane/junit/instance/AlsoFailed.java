@@ -1,0 +1,58 @@
+package io.biplane.junit.instance;
+
+import org.opentest4j.TestAbortedException;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A further failure of a run, which its first one suppresses. What libraries suppress is a part of
+ * their own failure, and has no such wrapper.
+ */
+public final class AlsoFailed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** A chain of causes may be a ring. Our choice. */
+    private static final int CAUSES_MAX = 100;
+
+    private AlsoFailed(Throwable failure) {
+        super("also failed", failure, false, false);
+    }
+
+    /**
+     * The first failure, which takes the others along; an assumption that does not hold only when
+     * nothing failed.
+     */
+    public static Optional<Throwable> firstOf(List<? extends Throwable> thrown) {
+        List<? extends Throwable> failures = thrown.stream()
+                .filter(one -> !(one instanceof TestAbortedException))
+                .toList();
+        if (failures.isEmpty()) {
+            return thrown.stream().findFirst().map(Throwable.class::cast);
+        }
+        Throwable first = failures.get(0);
+        for (Throwable other : failures) {
+            if (!tells(first, other)
+                    && behind(first).stream().noneMatch(one -> tells(one, other))) {
+                first.addSuppressed(new AlsoFailed(other));
+            }
+        }
+        return Optional.of(first);
+    }
+
+    /** Those that {@link #firstOf} has given a failure to take along. */
+    public static List<Throwable> behind(Throwable first) {
+        return Stream.of(first.getSuppressed())
+                .filter(AlsoFailed.class::isInstance)
+                .map(Throwable::getCause)
+                .toList();
+    }
+
+    private static boolean tells(Throwable one, Throwable other) {
+        return Stream.iterate(one, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(cause -> cause.toString().equals(other.toString()));
+    }
+}
