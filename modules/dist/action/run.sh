@@ -64,6 +64,10 @@ case $MODE in
         count=$(printf '%s\n' "$known" | tr , '\n' | awk -v first="$first" -v size="$size" 'NF && ($1 < first || $1 >= first + size)' | wc -l)
         files=$(printf '%s\n' "$@" | sed 's|^\./||' | sort -u | wc -l)
         floors=--floor=runs=$(((SEEDS_MIN + count) * files))
+        # The command begins with what its corpus names for a file; the night may end before the rest.
+        for seed in $(printf '%s' "$known" | tr , ' '); do
+            for file in "$@"; do printf '%s\tunknown\t%s\n' "$seed" "${file#./}"; done
+        done >>"$store/swarm-corpus.tsv"
         ;;
     replay)
         # A few seeds have a part of the faults.
@@ -125,7 +129,7 @@ output replay "$replay"
 
 # A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
-    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; cat "$store/swarm-corpus.tsv"; } | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
+    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; awk -F '\t' '$2 != "unknown"' "$store/swarm-corpus.tsv"; } | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
     mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi

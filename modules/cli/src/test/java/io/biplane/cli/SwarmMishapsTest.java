@@ -309,6 +309,47 @@ class SwarmMishapsTest {
                 .contains("HELD  2 of 2 runs\n");
     }
 
+    @Test
+    void a_gate_is_not_green_over_a_run_that_its_budget_has_ended() throws IOException {
+        String tiny = file("tiny.yaml", TINY);
+        String hangs = file("hangs.yaml", TINY);
+
+        assertThat(told(
+                        slowWith("hangs.yaml"),
+                        3,
+                        tiny,
+                        hangs,
+                        "--seeds=1",
+                        "--seed-budget=1s",
+                        "--gate",
+                        "--repeat=0",
+                        "--floor=runs=1",
+                        "--floor=faults=0",
+                        "--floor=served=0",
+                        "--floor=sometimes=0"))
+                .contains("give a longer --seed-budget");
+    }
+
+    @Test
+    void a_file_that_is_named_in_two_ways_is_one() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        Path link = Files.createSymbolicLink(folder.resolve("link.yaml"), Path.of(file));
+
+        assertThat(told(0, file, link.toString(), "--seeds=1", "--repeat=0"))
+                .contains("1 of 1 run");
+    }
+
+    @Test
+    void draws_that_broke_a_file_with_other_flags_do_not_replace_its_own() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        Path corpus = Path.of(
+                file("store/swarm-corpus.tsv", "1\tx --nodes 5\t" + file + "\t3\n1\tx\t" + file));
+
+        told(0, file, "--seeds=1", "--repeat=0");
+
+        assertThat(corpus).as("its own has held").hasContent("1\tx --nodes 5\t" + file + "\t3");
+    }
+
     /** Time passes fast while that file runs, and not at all otherwise. */
     private Session slowWith(String name) {
         AtomicLong step = new AtomicLong();

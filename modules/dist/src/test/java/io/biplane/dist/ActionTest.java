@@ -169,6 +169,31 @@ class ActionTest {
     }
 
     @Test
+    void when_aKnownSeedLiesBehindThoseOfTheNight_then_theNightBeginsWithIt() throws Exception {
+        Path corpus = Files.writeString(action.workspace().resolve("seeds.tsv"), "200000000\n");
+
+        Action.Ended ended = action.run(
+                Map.of(
+                        "scenarios",
+                        "./scenarios/a.yaml",
+                        "mode",
+                        "nightly",
+                        "corpus",
+                        "seeds.tsv",
+                        "budget",
+                        "1h"),
+                Map.of(
+                        "BIPLANE",
+                        Files.writeString(
+                                        folder.resolve("command"),
+                                        "#!/bin/sh\ncat \"$RUNNER_TEMP/biplane/swarm-corpus.tsv\"\n")
+                                .toString()));
+
+        assertThat(ended.log()).contains("200000000\tunknown\tscenarios/a.yaml");
+        assertThat(corpus).hasContent("200000000");
+    }
+
+    @Test
     void when_theCorpusOrItsFilesAreNotThoseThatAreNamed_then_thatIsAWarning() throws Exception {
         assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").log())
                 .contains("::warning::there is no file seeds.tsv");

@@ -73,13 +73,20 @@ public final class BuildId {
         return users.isEmpty() ? ofJars : ofJars + "." + hash(files(users));
     }
 
-    /** All files of the folders and jars, in the order of the folders and of their paths. */
+    /**
+     * The jars, and the classes of the folders, in the order of those and of their paths. A folder
+     * may hold results, too.
+     */
     private static List<Path> files(List<Path> entries) {
         List<Path> files = new ArrayList<>();
         for (Path entry : entries) {
             if (Files.exists(entry)) {
                 try (Stream<Path> all = Files.walk(entry)) {
-                    all.filter(Files::isRegularFile).sorted().forEach(files::add);
+                    all.filter(Files::isRegularFile)
+                            .filter(file ->
+                                    file.equals(entry) || file.toString().endsWith(".class"))
+                            .sorted()
+                            .forEach(files::add);
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }

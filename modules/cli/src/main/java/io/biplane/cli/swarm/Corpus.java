@@ -54,6 +54,11 @@ record Corpus(Path path) {
         return new Corpus(store.resolve("swarm-corpus.tsv"));
     }
 
+    /** As an entry has them. */
+    static String flags(List<String> changes) {
+        return String.join(" ", changes).replaceAll("\\s+", " ").strip();
+    }
+
     /** Its entries, in file order; none without a file. */
     List<Entry> read() throws IOException {
         if (!Files.isRegularFile(path)) {
@@ -90,7 +95,7 @@ record Corpus(Path path) {
      * another run.
      */
     void update(List<SwarmRun> runs, String buildId, List<String> changes) throws IOException {
-        String flags = String.join(" ", changes).replaceAll("\\s+", " ").strip();
+        String flags = flags(changes);
         List<Entry> entries = new ArrayList<>(read());
         for (SwarmRun run : runs) {
             if (run.verdict() != SwarmRun.Verdict.RAN_OUT) {

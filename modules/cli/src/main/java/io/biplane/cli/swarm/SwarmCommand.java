@@ -17,9 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -72,7 +76,7 @@ public final class SwarmCommand implements Callable<Integer> {
         scenarioFlags.readWith(seeds.seeds().get(0));
         List<ScenarioFile> scenarios = new ArrayList<>();
         Problems problems = new Problems(environment, consoleFlags);
-        for (Path file : files.stream().map(SwarmCommand::plain).distinct().toList()) {
+        for (Path file : distinct(files)) {
             try {
                 ScenarioFile scenario = scenarioFlags.load(file, environment);
                 checkDraws(scenario.swarming(), seeds);
@@ -92,9 +96,28 @@ public final class SwarmCommand implements Callable<Integer> {
                 .number();
     }
 
-    /** Without "./", so that a file has one name in the corpus; ".." may lead through a link. */
+    /** Each file once, as it was named first. */
+    private static Collection<Path> distinct(List<Path> files) {
+        Map<Path, Path> named = new LinkedHashMap<>();
+        files.forEach(file -> named.putIfAbsent(real(file), plain(file)));
+        return named.values();
+    }
+
+    private static Path real(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException toldWhenItIsRead) {
+            return file;
+        }
+    }
+
+    /**
+     * Without "./", so that a file has one name in the corpus; ".." may lead through a link, and
+     * "-" begins a flag.
+     */
     private static Path plain(Path file) {
-        return file.toString().contains("..") ? file : file.normalize();
+        Path plain = file.normalize();
+        return file.toString().contains("..") || plain.toString().startsWith("-") ? file : plain;
     }
 
     private static List<String> with(List<String> flags) {

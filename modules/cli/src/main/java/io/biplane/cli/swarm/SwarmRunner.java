@@ -178,6 +178,9 @@ final class SwarmRunner {
         } else if (flags.isGate() && isLate) {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
+        } else if (flags.isGate()
+                && swarm.runs().stream().anyMatch(run -> run.run().isEmpty())) {
+            missed.add("budget: it ended runs; give a longer --seed-budget, unless they hang");
         } else if (flags.isGate() && unrepeated > 0) {
             missed.add(
                     "repeated: " + unrepeated + " runs could not be made again by another process");
@@ -232,7 +235,9 @@ final class SwarmRunner {
         for (Corpus.Entry broken : corpus.read()) {
             Integer number = numbers.get(Orders.name(broken.file(), broken.seed()));
             if (number != null && (flags.explores() || broken.drawsOf().isEmpty())) {
-                first.putIfAbsent(number, broken.drawsOf());
+                // Draws that broke the file with other flags must not take the place of these.
+                boolean isOwn = broken.flags().equals(Corpus.flags(changes.ofFiles()));
+                first.merge(number, broken.drawsOf(), (before, these) -> isOwn ? these : before);
                 otherBuilds.add(broken.buildId());
             }
         }

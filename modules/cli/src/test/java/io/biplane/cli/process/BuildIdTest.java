@@ -58,6 +58,8 @@ class BuildIdTest {
         String without = BuildId.withUsers(BuildId.of(command.toString()), List.of());
         String first = BuildId.withUsers(without, List.of(users));
         assertThat(first).startsWith(without + ".").hasSize(without.length() + 9);
+        Files.writeString(users.resolve("journal.jsonl"), "a swarm has begun");
+        assertThat(BuildId.withUsers(without, List.of(users))).isEqualTo(first);
         Files.writeString(sales, "sells twice");
         assertThat(BuildId.withUsers(without, List.of(users))).isNotEqualTo(first);
     }
