@@ -120,7 +120,7 @@ public sealed interface Statement
     /** Statements on the session itself. */
     sealed interface Session extends Statement {}
 
-    record Begin(boolean isReadOnly) implements Session {}
+    record Begin(Optional<Boolean> isReadOnly) implements Session {}
 
     enum Commit implements Session {
         COMMIT

@@ -106,6 +106,7 @@ final class AggregateCollector {
         if (!order.isEmpty() && !order.equals(keys)) {
             throw Unsupported.SEVERAL_ORDERS.at(position).toException();
         }
+        keys.forEach(key -> rejectWithin(key.scalar(), position));
         order = List.copyOf(keys);
     }
 
@@ -145,6 +146,23 @@ final class AggregateCollector {
         }
     }
 
+    /** What an aggregate looks at, or sorts by, is of single rows. */
+    private void rejectWithin(Scalar operand, int position) {
+        if (Scalars.any(operand, s -> s instanceof Scalar.AggregateResult)) {
+            throw new SqlException(
+                    SqlState.GROUPING_ERROR,
+                    "aggregate function calls cannot be nested",
+                    positions.get(positions.size() - 1));
+        }
+        if (Scalars.any(operand, s -> s instanceof Scalar.WindowCall)) {
+            throw new SqlException(
+                    SqlState.GROUPING_ERROR,
+                    "aggregate function calls cannot contain window function calls",
+                    position);
+        }
+        rejectSets(operand, "aggregate", position);
+    }
+
     /** The result of {@code aggregate}, below which no other one may be. */
     Scalar add(Aggregate aggregate, int position) {
         if (forbiddenIn.isPresent()) {
@@ -153,27 +171,7 @@ final class AggregateCollector {
                     "aggregate functions are not allowed in " + forbiddenIn.get(),
                     position);
         }
-        boolean isNested = aggregate
-                .operand()
-                .map(operand -> Scalars.any(operand, s -> s instanceof Scalar.AggregateResult))
-                .orElse(false);
-        if (isNested) {
-            throw new SqlException(
-                    SqlState.GROUPING_ERROR,
-                    "aggregate function calls cannot be nested",
-                    positions.get(positions.size() - 1));
-        }
-        boolean hasWindow = aggregate
-                .operand()
-                .map(operand -> Scalars.any(operand, s -> s instanceof Scalar.WindowCall))
-                .orElse(false);
-        if (hasWindow) {
-            throw new SqlException(
-                    SqlState.GROUPING_ERROR,
-                    "aggregate function calls cannot contain window function calls",
-                    position);
-        }
-        aggregate.operand().ifPresent(operand -> rejectSets(operand, "aggregate", position));
+        aggregate.operand().ifPresent(operand -> rejectWithin(operand, position));
         rejectOuter(aggregate, position);
         positions.add(position);
         int index = aggregates.indexOf(aggregate);
@@ -201,20 +199,25 @@ final class AggregateCollector {
         }
 
         /**
-         * {@code rel} with the results behind its columns, and {@code columns} over it.
+         * {@code rel} with the results of windows and then these behind its columns, and
+         * {@code columns} over it.
          *
          * @param grouped how arguments look above an aggregation
          */
         Rel extract(Rel rel, List<Scalar> columns, UnaryOperator<Scalar> grouped) {
             if (call.isEmpty()) {
-                return rel;
+                return WindowBinder.extract(rel, columns);
             }
-            int width = Rels.types(rel).size();
-            columns.replaceAll(column -> replaced(column, width));
+            List<Scalar> all = new ArrayList<>(columns);
+            call.get().arguments().stream().map(grouped).forEach(all::add);
+            Rel windowed = WindowBinder.extract(rel, all);
+            int width = Rels.types(windowed).size();
+            for (int i = 0; i < columns.size(); i++) {
+                columns.set(i, replaced(all.get(i), width));
+            }
             Rel.SetCall over = new Rel.SetCall(
-                    call.get().function(),
-                    call.get().arguments().stream().map(grouped).toList());
-            return new Rel.ProjectSet(rel, over, false);
+                    call.get().function(), List.copyOf(all.subList(columns.size(), all.size())));
+            return new Rel.ProjectSet(windowed, over, false);
         }
 
         private static Scalar replaced(Scalar scalar, int width) {

@@ -9,10 +9,12 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
+import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.Parameters;
 
 import java.util.ArrayList;
@@ -101,7 +103,9 @@ public final class Binder {
     public static void checkIndexPredicate(Expr expr, TableDescriptor table) {
         boolean isFixed = !Scalars.any(
                 indexPredicate(table, expr),
-                node -> node instanceof Scalar.Now || node instanceof Scalar.RowId);
+                node -> node instanceof Scalar.Now
+                        || node instanceof Scalar.RowId
+                        || Evaluator.isOfSession(node));
         if (!isFixed) {
             throw new SqlException(
                     SqlState.INVALID_OBJECT_DEFINITION,
@@ -111,8 +115,8 @@ public final class Binder {
     }
 
     /** An expression without columns and placeholders as a value of {@code type}; for EXECUTE. */
-    public static Scalar constant(Expr expr, SqlType type) {
-        Parameters none = new Parameters(0, List.of());
+    public static Scalar constant(Expr expr, SqlType type, TextSettings settings) {
+        Parameters none = new Parameters(0, List.of(), settings);
         ExprBinder exprs =
                 new ExprBinder(Scope.EMPTY, none, AggregateCollector.none("EXECUTE parameters"));
         Scalar bound = exprs.bind(expr);

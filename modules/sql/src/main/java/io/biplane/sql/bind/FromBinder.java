@@ -146,12 +146,21 @@ final class FromBinder {
             on = Optional.of(exprs.condition(join.on().get(), "JOIN/ON"));
         } else if (!join.using().isEmpty()) {
             List<Scalar> equalities = new ArrayList<>();
-            List<Integer> hidden = new ArrayList<>();
+            List<Integer> lefts = new ArrayList<>();
+            List<Integer> rights = new ArrayList<>();
+            ExprBinder exprs =
+                    new ExprBinder(Scope.EMPTY, context, AggregateCollector.none("USING"));
             for (Query.Name name : join.using()) {
-                equalities.add(using(name, left.scope(), right.scope(), hidden));
+                Scalar.Column ofLeft = using(name, left.scope(), "left");
+                int ofRight = left.scope().width()
+                        + using(name, right.scope(), "right").index();
+                lefts.add(ofLeft.index());
+                rights.add(ofRight);
+                equalities.add(exprs.operator(
+                        BinaryOperator.EQ, ofLeft, scope.column(ofRight), name.position()));
             }
             on = Optional.of(Scalars.conjunction(equalities));
-            scope = scope.hide(hidden);
+            scope = scope.merged(lefts, rights);
         }
         Rel.JoinKind kind = switch (join.kind()) {
             case CROSS -> Rel.JoinKind.CROSS;
@@ -183,16 +192,10 @@ final class FromBinder {
         return new Bound(right.rel(), right.scope().within(context.frame()));
     }
 
-    /** {@code left.name = right.name}; the right one no longer shows in {@code *}. */
-    private Scalar using(Query.Name name, Scope left, Scope right, List<Integer> hidden) {
-        Expr.ColumnName column =
-                new Expr.ColumnName(Optional.empty(), name.text(), name.position());
-        Scalar leftColumn = left.own(column).orElseThrow(() -> undefined(name, "left"));
-        Scalar.Column rightColumn = right.own(column).orElseThrow(() -> undefined(name, "right"));
-        Scalar shifted = Scalars.shift(rightColumn, left.width());
-        hidden.add(((Scalar.Column) shifted).index());
-        ExprBinder exprs = new ExprBinder(Scope.EMPTY, context, AggregateCollector.none("USING"));
-        return exprs.operator(BinaryOperator.EQ, leftColumn, shifted, name.position());
+    /** The column of one side that USING names. */
+    private static Scalar.Column using(Query.Name name, Scope scope, String side) {
+        return scope.own(new Expr.ColumnName(Optional.empty(), name.text(), name.position()))
+                .orElseThrow(() -> undefined(name, side));
     }
 
     private static SqlException undefined(Query.Name name, String side) {

@@ -135,7 +135,6 @@ final class QueryBinder {
         if (having.isPresent()) {
             rel = new Rel.Filter(rel, having.get());
         }
-        rel = WindowBinder.extract(rel, columns);
         rel = aggregates.sets().extract(rel, columns, grouped);
         rel = new Rel.Project(rel, List.copyOf(columns));
         if (block.projection().isDistinct()) {

@@ -13,6 +13,8 @@ import io.biplane.sql.types.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The columns an expression can see: those of its own query, and behind them, through a
@@ -29,10 +31,24 @@ final class Scope {
     }
 
     private final List<Entry> entries;
+    /** Places of those that {@code *} stands for, in its order. */
+    private final List<Integer> starred;
+
     private final Optional<Frame> frame;
 
     private Scope(List<Entry> entries, Optional<Frame> frame) {
+        this(
+                entries,
+                IntStream.range(0, entries.size())
+                        .filter(i -> !entries.get(i).isHidden())
+                        .boxed()
+                        .toList(),
+                frame);
+    }
+
+    private Scope(List<Entry> entries, List<Integer> starred, Optional<Frame> frame) {
         this.entries = entries;
+        this.starred = starred;
         this.frame = frame;
     }
 
@@ -53,7 +69,7 @@ final class Scope {
 
     /** The same columns, with what {@code newFrame} leads to behind them. */
     Scope within(Optional<Frame> newFrame) {
-        return new Scope(entries, newFrame);
+        return new Scope(entries, starred, newFrame);
     }
 
     Optional<Frame> frame() {
@@ -92,19 +108,18 @@ final class Scope {
         }
         List<Entry> joined = new ArrayList<>(entries);
         joined.addAll(right.entries);
-        return new Scope(joined, frame);
+        List<Integer> both = new ArrayList<>(starred);
+        right.starred.forEach(place -> both.add(width() + place));
+        return new Scope(joined, both, frame);
     }
 
-    /**
-     * This scope with the columns {@code hidden} left out of {@code *}: the second halves of USING.
-     */
-    Scope hide(List<Integer> hidden) {
-        List<Entry> changed = new ArrayList<>(entries);
-        for (int i : hidden) {
-            Entry entry = entries.get(i);
-            changed.set(i, new Entry(entry.table(), entry.name(), entry.type(), true));
-        }
-        return new Scope(changed, frame);
+    /** This scope with each pair of columns of USING once in {@code *}, and before all others. */
+    Scope merged(List<Integer> lefts, List<Integer> rights) {
+        List<Integer> order = Stream.concat(lefts.stream(), starred.stream())
+                .distinct()
+                .filter(place -> !rights.contains(place))
+                .toList();
+        return new Scope(entries, order, frame);
     }
 
     int width() {
@@ -145,8 +160,8 @@ final class Scope {
             }
             boolean isMergedByUsing = found >= 0
                     && name.table().isEmpty()
-                    && entry.isHidden()
-                    && !entries.get(found).isHidden();
+                    && !starred.contains(i)
+                    && starred.contains(found);
             if (found >= 0 && !isMergedByUsing) {
                 throw new SqlException(
                         SqlState.AMBIGUOUS_COLUMN,
@@ -184,16 +199,7 @@ final class Scope {
 
     /** The columns {@code star} stands for. */
     List<Scalar.Column> expand(Query.Star star) {
-        List<Scalar.Column> columns = new ArrayList<>();
-        boolean isTableKnown = star.table().isEmpty();
-        for (int i = 0; i < entries.size(); i++) {
-            boolean isOf = isOf(entries.get(i), star.table());
-            isTableKnown |= isOf;
-            if (isOf && !entries.get(i).isHidden()) {
-                columns.add(column(i));
-            }
-        }
-        if (!isTableKnown) {
+        if (star.table().isPresent() && !hasTable(star.table())) {
             throw new SqlException(
                     SqlState.UNDEFINED_TABLE,
                     "no data source matches pattern: " + star.table().orElse("") + ".*",
@@ -205,7 +211,13 @@ final class Scope {
                     "SELECT * with no tables specified is not valid",
                     star.position());
         }
-        return columns;
+        Stream<Integer> places = star.table().isEmpty()
+                ? starred.stream()
+                : IntStream.range(0, width())
+                        .filter(i -> isOf(entries.get(i), star.table())
+                                && !entries.get(i).isHidden())
+                        .boxed();
+        return places.map(this::column).toList();
     }
 
     private static boolean isOf(Entry entry, Optional<String> table) {

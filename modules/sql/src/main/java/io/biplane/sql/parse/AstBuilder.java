@@ -220,7 +220,7 @@ final class AstBuilder {
         if (context.ROLLBACK() != null || context.ABORT() != null) {
             return Statement.Rollback.ROLLBACK;
         }
-        return new Statement.Begin(isReadOnly(context.transactionMode()).orElse(false));
+        return new Statement.Begin(isReadOnly(context.transactionMode()));
     }
 
     /** What the modes say of writes; 0A000 for an isolation level that there is not. */

@@ -163,7 +163,10 @@ public final class Unparser {
 
     private static String session(Statement.Session session) {
         if (session instanceof Statement.Begin begin) {
-            return begin.isReadOnly() ? "BEGIN READ ONLY" : "BEGIN";
+            return "BEGIN"
+                    + begin.isReadOnly()
+                            .map(is -> is ? " READ ONLY" : " READ WRITE")
+                            .orElse("");
         }
         if (session instanceof Statement.Commit) {
             return "COMMIT";

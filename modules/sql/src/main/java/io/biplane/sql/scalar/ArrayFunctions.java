@@ -84,8 +84,7 @@ public final class ArrayFunctions {
                         : Optional.empty();
             case "array_to_string" ->
                 arguments.size() == 2 || arguments.size() == 3
-                        ? Optional.of(Function.lenient(
-                                name, kinds, SqlType.STRING, a -> text(a, element.get())))
+                        ? Optional.of(text(name, kinds, element.get()))
                         : Optional.empty();
             default -> Optional.empty();
         };
@@ -144,8 +143,18 @@ public final class ArrayFunctions {
         return new SqlArray(kept);
     }
 
+    private static Function text(String name, List<Kind> kinds, Kind element) {
+        Function plain =
+                Function.lenient(name, kinds, SqlType.STRING, a -> text(a, element::format));
+        return element.isStyled() && !element.isNamed()
+                ? plain.inSession(
+                        (a, session) -> text(a, value -> element.format(value, session.style())))
+                : plain;
+    }
+
     /** NULLs are left out unless a third argument stands for them. */
-    private static Object text(Object[] arguments, Kind element) {
+    private static Object text(
+            Object[] arguments, java.util.function.Function<Object, String> format) {
         if (arguments[0] == Null.NULL || arguments[1] == Null.NULL) {
             return Null.NULL;
         }
@@ -153,7 +162,7 @@ public final class ArrayFunctions {
         StringJoiner joined = new StringJoiner((String) arguments[1]);
         for (Object value : elements(arguments)) {
             if (value != Null.NULL) {
-                joined.add(element.format(value));
+                joined.add(format.apply(value));
             } else if (forNull != Null.NULL) {
                 joined.add((String) forNull);
             }

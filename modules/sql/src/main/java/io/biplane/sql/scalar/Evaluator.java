@@ -7,6 +7,7 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;
+import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextStyle;
 
@@ -90,7 +91,7 @@ public interface Evaluator {
             return binary(arguments[0], arguments[1], pair.binary());
         }
         boolean isStrict = call.function().isStrict();
-        boolean isOfSession = body instanceof Function.SessionCall;
+        boolean isOfSession = body instanceof Function.OfSession;
         return (row, context) -> {
             Object[] values = new Object[arguments.length];
             for (int i = 0; i < arguments.length; i++) {
@@ -100,7 +101,7 @@ public interface Evaluator {
                 }
             }
             return isOfSession
-                    ? context.session().call(call.function().name(), values)
+                    ? ((Function.OfSession) body).apply(values, context.session())
                     : body.apply(values);
         };
     }
@@ -146,8 +147,14 @@ public interface Evaluator {
         };
     }
 
-    /** Whether what a cast gives depends on the session, even if its operand is a constant. */
-    static boolean isOfSession(Scalar.Cast cast) {
+    /**
+     * Whether what a cast or call gives depends on the session, even if all below are constants.
+     */
+    static boolean isOfSession(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Cast cast)) {
+            return scalar instanceof Scalar.Call call
+                    && call.function().body() instanceof Function.OfSession;
+        }
         Kind from = cast.operand().type().kind();
         Kind to = cast.type().kind();
         return isStyled(from, to) || isLocal(from, to);
@@ -155,6 +162,9 @@ public interface Evaluator {
 
     /** Whether a conversion is between an instant and what clocks or calendars show. */
     private static boolean isLocal(Kind from, Kind to) {
+        if (from.element().isPresent() && to.element().isPresent()) {
+            return isLocal(from.element().get(), to.element().get());
+        }
         boolean isBetweenTimes = from.category() == Kind.Category.DATETIME
                 && to.category() == Kind.Category.DATETIME;
         return isBetweenTimes && from.isInstant() != to.isInstant();
@@ -162,6 +172,17 @@ public interface Evaluator {
 
     /** Conversions of kinds know no zone but UTC: the time is moved before or behind them. */
     private static Evaluator local(Evaluator operand, Kind from, Kind to) {
+        if (from.element().isPresent()) {
+            Evaluator one = local(
+                    (element, context) -> element[0],
+                    from.element().get(),
+                    to.element().orElseThrow());
+            return (row, context) -> operand.evaluate(row, context) instanceof SqlArray array
+                    ? new SqlArray(array.elements().stream()
+                            .map(element -> one.evaluate(new Object[] {element}, context))
+                            .toList())
+                    : Null.NULL;
+        }
         UnaryOperator<Object> conversion =
                 Types.conversion(from, to).orElseThrow().function();
         return (row, context) -> {

@@ -20,6 +20,17 @@ public final class Function {
         Object apply(Object[] arguments);
     }
 
+    /** A body that asks the session, or goes by its settings. */
+    @FunctionalInterface
+    public interface OfSession extends Body {
+        Object apply(Object[] arguments, SessionInfo session);
+
+        @Override
+        default Object apply(Object[] arguments) {
+            return apply(arguments, SessionInfo.NONE);
+        }
+    }
+
     /** How a call is printed. */
     public enum Style {
         PREFIX,
@@ -92,6 +103,11 @@ public final class Function {
         return new Function(signature, style, isStrict, body, release);
     }
 
+    /** The same function, whose result depends on the session. */
+    public Function inSession(OfSession other) {
+        return new Function(signature, style, isStrict, other, since);
+    }
+
     public String name() {
         return signature.name();
     }
@@ -145,10 +161,10 @@ public final class Function {
     }
 
     /** A body that the session has. */
-    record SessionCall(String name) implements Body {
+    record SessionCall(String name) implements OfSession {
         @Override
-        public Object apply(Object[] arguments) {
-            return SessionInfo.NONE.call(name, arguments);
+        public Object apply(Object[] arguments, SessionInfo session) {
+            return session.call(name, arguments);
         }
     }
 

@@ -5,8 +5,13 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.TimestampText;
+import io.biplane.sql.types.time.Interval;
+import io.biplane.sql.types.time.IntervalKind;
 
+import java.time.ZoneId;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Operators as functions: those that every kind has, and those that kinds bring along. */
 public final class Operators {
@@ -58,10 +63,34 @@ public final class Operators {
                 return Function.lenientInfix(
                         operator.symbol(), kinds, result, a -> body.apply(a[0], a[1]));
             }
-            return Function.infix(operator.symbol(), kinds, result, operator.body());
+            Function plain = Function.infix(operator.symbol(), kinds, result, operator.body());
+            return operator.result().isInstant() && kinds.contains(IntervalKind.INTERVAL)
+                    ? plain.inSession((a, session) ->
+                            moved(operator, a, session.style().settings().zone()))
+                    : plain;
         }
         OperatorSignature.Body body = operator.body();
         return Function.prefix(
                 operator.symbol(), List.of(operator.right()), result, a -> body.apply(a[0], a[0]));
+    }
+
+    /**
+     * An instant and an interval: months and days are those of the zone's calendar, and need not
+     * have 24 hours. Source: PostgreSQL 15 manual §9.9.
+     */
+    private static Object moved(OperatorSignature operator, Object[] operands, ZoneId zone) {
+        boolean isIntervalFirst = operands[0] instanceof Interval;
+        Interval by = (Interval) operands[isIntervalFirst ? 0 : 1];
+        BiFunction<Long, Interval, Long> move = (time, part) -> (Long)
+                (isIntervalFirst
+                        ? operator.body().apply(part, time)
+                        : operator.body().apply(time, part));
+        long instant = (Long) operands[isIntervalFirst ? 1 : 0];
+        if (by.months() != 0 || by.days() != 0) {
+            Interval days = new Interval(by.months(), by.days(), 0);
+            instant = TimestampText.ofLocal(
+                    move.apply(TimestampText.toLocal(instant, zone), days), zone);
+        }
+        return move.apply(instant, new Interval(0, 0, by.micros()));
     }
 }

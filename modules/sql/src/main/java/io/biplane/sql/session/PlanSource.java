@@ -45,32 +45,6 @@ final class PlanSource {
             // Constants of other sessions may mean something else.
             sql = settings.equals(TextSettings.DEFAULT) ? sql : settings + " " + sql;
         }
-
-        /**
-         * Its table may have been made anew since it was prepared, and the client reads rows by
-         * what it was told then. Source: PostgreSQL 15, {@code RevalidateCachedQuery}.
-         */
-        void checkColumns(List<ResultColumn> planned) {
-            if (described.isEmpty() || described == planned) {
-                return;
-            }
-            boolean isSame = described.size() == planned.size();
-            for (int i = 0; isSame && i < planned.size(); i++) {
-                isSame = described.get(i).name().equals(planned.get(i).name())
-                        && described
-                                .get(i)
-                                .type()
-                                .kind()
-                                .equals(planned.get(i).type().kind());
-            }
-            if (!isSame) {
-                throw SqlError.of(
-                                SqlState.FEATURE_NOT_SUPPORTED,
-                                "cached plan must not change result type")
-                        .hint("Prepare the statement again.")
-                        .toException();
-            }
-        }
     }
 
     private final TenantSql server;
@@ -203,5 +177,31 @@ final class PlanSource {
                         ? PlanCodec.statement(PlanCodec.encode(plan), server.tenantPrefix())
                         : plan,
                 bound.statement());
+    }
+
+    /**
+     * A table may have been made anew since a statement was prepared, and the client reads rows by
+     * what it was told then. Source: PostgreSQL 15, {@code RevalidateCachedQuery}.
+     */
+    static void checkColumns(List<ResultColumn> described, List<ResultColumn> planned) {
+        if (described.isEmpty() || described == planned) {
+            return;
+        }
+        boolean isSame = described.size() == planned.size();
+        for (int i = 0; isSame && i < planned.size(); i++) {
+            isSame = described.get(i).name().equals(planned.get(i).name())
+                    && described
+                            .get(i)
+                            .type()
+                            .kind()
+                            .equals(planned.get(i).type().kind());
+        }
+        if (!isSame) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "cached plan must not change result type")
+                    .hint("Prepare the statement again.")
+                    .toException();
+        }
     }
 }

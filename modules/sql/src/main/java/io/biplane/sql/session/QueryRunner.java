@@ -91,7 +91,7 @@ final class QueryRunner {
         Run run = new Run(request, parameters, open.get().startMicros(), work, statistics);
         return plans.plan(request, transaction.changedCatalog(), work).flatMap(compiled -> {
             PhysicalPlan plan = compiled.plan();
-            request.checkColumns(compiled.columns());
+            PlanSource.checkColumns(request.described(), compiled.columns());
             checkMayWrite(plan, request.statement(), open.get().isReadOnly());
             transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction counting =
@@ -158,7 +158,7 @@ final class QueryRunner {
 
     private Promise<StatementResult> execute(Run run, CompiledPlan compiled, int number) {
         PhysicalPlan plan = compiled.plan();
-        run.request().checkColumns(compiled.columns());
+        PlanSource.checkColumns(run.request().described(), compiled.columns());
         checkMayWrite(plan, run.request().statement(), variables.isReadOnly());
         TxnOptions options = TxnOptions.implicit(!plan.isWrite(), number);
         KvTransaction kv =

@@ -365,7 +365,7 @@ public final class SqlSession {
         }
         transaction.checkUsable();
         if (statement instanceof Statement.Execute execute) {
-            return executeByStatement(execute, work);
+            return executeByStatement(execute, current.description().columns(), work);
         }
         if (statement instanceof Statement.Prepare prepare) {
             return prepare(prepare.name(), PreparedStatements.inner(prepare), work);
@@ -423,13 +423,18 @@ public final class SqlSession {
         return StatementResult.done("DISCARD " + discard, work);
     }
 
+    /**
+     * @param described what the client was told, which may have been of another statement of that
+     *     name
+     */
     private Promise<StatementResult> executeByStatement(
-            Statement.Execute execute, WorkCounters work) {
+            Statement.Execute execute, List<ResultColumn> described, WorkCounters work) {
         PreparedStatements.Prepared statement =
                 prepared.find(execute.name().text(), execute.name().position());
         if (statement.parsed().statement() instanceof Statement.Execute) {
             throw Unsupported.EXECUTE_EXECUTE.at(execute.name().position()).toException();
         }
+        PlanSource.checkColumns(described, statement.description().columns());
         List<Object> values =
                 runner.constants(execute.arguments(), statement.description().parameterTypes());
         return dispatch(statement, values, work);

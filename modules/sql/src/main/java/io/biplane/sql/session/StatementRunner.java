@@ -155,7 +155,7 @@ final class StatementRunner {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
-        open(begin.isReadOnly() || variables.isReadOnly(), false);
+        open(begin.isReadOnly().orElse(variables.isReadOnly()), false);
         return StatementResult.done("BEGIN", work);
     }
 
@@ -259,7 +259,8 @@ final class StatementRunner {
                 view);
         List<Object> values = new ArrayList<>(types.size());
         for (int i = 0; i < types.size(); i++) {
-            Scalar scalar = Binder.constant(expressions.get(i), types.get(i));
+            Scalar scalar =
+                    Binder.constant(expressions.get(i), types.get(i), variables.textSettings());
             values.add(Evaluator.of(scalar).evaluate(new Object[0], context));
         }
         return values;

@@ -138,9 +138,9 @@ final class TransactionScope {
     }
 
     /** BEGIN within a batch: its transaction stays open after it. */
-    void keep(boolean isReadOnly) {
-        open = open.map(
-                of -> new Open(of.kv(), isReadOnly || of.isReadOnly(), of.startMicros(), false));
+    void keep(Optional<Boolean> isReadOnly) {
+        open = open.map(of ->
+                new Open(of.kv(), isReadOnly.orElse(of.isReadOnly()), of.startMicros(), false));
     }
 
     /** From here on writes are refused; 25001 if they are and should not be. */

@@ -8,6 +8,7 @@ import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Function;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
@@ -117,7 +118,7 @@ public final class ArrayForms {
                 : operand;
         Function function =
                 quantified(quantifier, value.type().kind(), elements.type().kind());
-        return Coercion.fold(new Scalar.Call(function, List.of(value, elements)));
+        return coercion.folded(new Scalar.Call(function, List.of(value, elements)));
     }
 
     /** What compares a value with all elements of an array; 42883 if nothing compares them. */
@@ -129,21 +130,26 @@ public final class ArrayForms {
                 quantifier.position());
         Evaluator evaluator = Evaluator.of(test);
         boolean isAll = quantifier.isAll();
-        return Function.lenientInfix(
+        Function plain = Function.lenientInfix(
                 quantifier.operator().symbol() + (isAll ? " ALL" : " ANY"),
                 List.of(value, array),
                 SqlType.BOOL,
-                values -> test(evaluator, isAll, values));
+                values -> test(evaluator, isAll, values, EvalContext.NONE));
+        return Scalars.any(test, Evaluator::isOfSession)
+                ? plain.inSession((values, session) ->
+                        test(evaluator, isAll, values, EvalContext.of(session)))
+                : plain;
     }
 
     /** The OR or the AND of all tests; of none, false or true, even for a NULL operand. */
-    private static Object test(Evaluator evaluator, boolean isAll, Object[] values) {
+    private static Object test(
+            Evaluator evaluator, boolean isAll, Object[] values, EvalContext context) {
         if (values[1] == Null.NULL) {
             return Null.NULL;
         }
         boolean hasNull = false;
         for (Object element : ((SqlArray) values[1]).elements()) {
-            Object result = evaluator.evaluate(new Object[] {values[0], element}, EvalContext.NONE);
+            Object result = evaluator.evaluate(new Object[] {values[0], element}, context);
             hasNull |= result == Null.NULL;
             if (result != Null.NULL && (Boolean) result != isAll) {
                 return result;

@@ -157,25 +157,44 @@ public final class Coercion {
         Kind assumed = operator == BinaryOperator.CONCAT ? Kind.STRING : Kind.INT8;
         Optional<OperatorSignature> known =
                 Types.infix(operator.symbol(), isOpen ? assumed : a, isOpen ? assumed : b);
-        if (known.isEmpty() && operator == BinaryOperator.CONCAT && (isText(a) || isText(b))) {
+        if (known.isEmpty() && operator == BinaryOperator.CONCAT && areTexts(a, b)) {
             return operator(
                     operator, text(left, places.left()), text(right, places.right()), places);
         }
         OperatorSignature found = known.orElseThrow(() -> undefined(operator, a, b, position));
-        return fold(new Scalar.Call(
+        return folded(new Scalar.Call(
                 Operators.of(found),
                 List.of(
                         as(left, found.left().orElseThrow(), places.left()),
                         as(right, found.right(), places.right()))));
     }
 
+    /** The call computed now if its arguments are constants, with the settings of the session. */
+    Scalar folded(Scalar.Call call) {
+        return fold(call, EvalContext.of(parameters.constants()));
+    }
+
     private static boolean isText(Kind kind) {
         return kind.category() == Kind.Category.STRING || kind == Kind.UNKNOWN;
     }
 
-    /** Text goes together with everything. Source: PostgreSQL's {@code textanycat}. */
+    /**
+     * Text goes together with everything but arrays of something else. Source: PostgreSQL's
+     * {@code textanycat}.
+     */
+    private static boolean areTexts(Kind a, Kind b) {
+        return a.element().isPresent() || b.element().isPresent()
+                ? isText(a.element().orElse(a)) && isText(b.element().orElse(b))
+                : isText(a) || isText(b);
+    }
+
     private Scalar text(Scalar operand, int position) {
-        return cast(operand, SqlType.STRING, position, position);
+        boolean isArray = operand.type().kind().element().isPresent();
+        return cast(
+                operand,
+                isArray ? SqlType.of(Types.arrayOf(Kind.STRING).orElseThrow()) : SqlType.STRING,
+                position,
+                position);
     }
 
     private Scalar as(Scalar operand, Kind kind, int position) {
@@ -264,15 +283,14 @@ public final class Coercion {
      * it may stand in a branch that never runs.
      */
     public static Scalar fold(Scalar scalar) {
-        return scalar instanceof Scalar.Cast cast && Evaluator.isOfSession(cast)
-                ? scalar
-                : fold(scalar, EvalContext.NONE);
+        return Evaluator.isOfSession(scalar) ? scalar : fold(scalar, EvalContext.NONE);
     }
 
     private static Scalar fold(Scalar scalar, EvalContext context) {
         List<Scalar> children = Scalars.children(scalar);
         if (children.isEmpty()
                 || scalar instanceof Scalar.Subquery
+                || scalar instanceof Scalar.WindowCall
                 || !children.stream().allMatch(child -> child instanceof Scalar.Constant)) {
             return scalar;
         }

@@ -190,6 +190,20 @@ class SessionTest {
     }
 
     @Test
+    void when_whatAPreparedExecuteNamesIsReplaced_then_itsColumnsMustNotChange() {
+        server.run(session, "PREPARE p AS SELECT 1, 2");
+        server.finish(session.prepare("outer", "EXECUTE p"));
+        server.run(session, "DEALLOCATE p");
+        server.run(session, "PREPARE p AS SELECT 'a'");
+
+        assertThat(server.finish(session.executePrepared("outer", List.of()))
+                        .error()
+                        .orElseThrow()
+                        .message())
+                .isEqualTo("cached plan must not change result type");
+    }
+
+    @Test
     void when_parametersAreOfOtherClasses_then_theyAreConvertedOrRefused() {
         createKv();
         String sql = "UPSERT INTO kv VALUES ($1, $2)";

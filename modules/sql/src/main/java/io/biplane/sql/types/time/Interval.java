@@ -12,6 +12,12 @@ public final class Interval implements Comparable<Interval> {
     static final long DAY_MICROS = 24 * Clock.HOUR_MICROS;
     static final int MONTH_DAYS = 30;
 
+    /**
+     * Decimal places of a day that are kept: far below a microsecond, far above what division
+     * leaves.
+     */
+    private static final int DAY_PLACES = 14;
+
     private final int months;
     private final int days;
     private final long micros;
@@ -69,7 +75,7 @@ public final class Interval implements Comparable<Interval> {
         int wholeMonths = months.setScale(0, RoundingMode.DOWN).intValueExact();
         BigDecimal ofMonth = months.subtract(BigDecimal.valueOf(wholeMonths))
                 .multiply(BigDecimal.valueOf(MONTH_DAYS));
-        BigDecimal allDays = days.add(ofMonth).setScale(9, RoundingMode.HALF_EVEN);
+        BigDecimal allDays = days.add(ofMonth).setScale(DAY_PLACES, RoundingMode.HALF_EVEN);
         int wholeDays = allDays.setScale(0, RoundingMode.DOWN).intValueExact();
         BigDecimal ofDay = allDays.subtract(BigDecimal.valueOf(wholeDays))
                 .multiply(BigDecimal.valueOf(DAY_MICROS));

@@ -123,7 +123,7 @@ public final class IntervalKind extends Kind {
                 infix("*", this, FLOAT8, this, (a, b) -> times(a, decimal(b))),
                 infix("*", FLOAT8, this, this, (a, b) -> times(b, decimal(a))),
                 infix("/", this, FLOAT8, this, (a, b) -> quotient((Interval) a, decimal(b))),
-                OperatorSignature.prefix("-", this, this, (a, b) -> negated(a))));
+                OperatorSignature.prefix("-", this, this, checked((a, b) -> negated(a)))));
         for (Kind kind : List.of(TIMESTAMP, TIMESTAMPTZ)) {
             all.add(infix("+", kind, this, kind, (a, b) -> plus((Long) a, (Interval) b)));
             all.add(infix("+", this, kind, kind, (a, b) -> plus((Long) b, (Interval) a)));
@@ -146,16 +146,20 @@ public final class IntervalKind extends Kind {
         return all;
     }
 
-    /** Arithmetic that leaves the range of a field answers 22003. */
     private static OperatorSignature infix(
             String symbol, Kind left, Kind right, Kind result, OperatorSignature.Body body) {
-        return OperatorSignature.infix(symbol, left, right, result, (a, b) -> {
+        return OperatorSignature.infix(symbol, left, right, result, checked(body));
+    }
+
+    /** Arithmetic that leaves the range of a field answers 22003. */
+    private static OperatorSignature.Body checked(OperatorSignature.Body body) {
+        return (a, b) -> {
             try {
                 return body.apply(a, b);
             } catch (ArithmeticException overflow) {
                 throw DataErrors.outOfRange("interval");
             }
-        });
+        };
     }
 
     private static Interval negated(Object interval) {
@@ -179,9 +183,9 @@ public final class IntervalKind extends Kind {
             throw DataErrors.divisionByZero();
         }
         return Interval.of(
-                BigDecimal.valueOf(interval.months()).divide(divisor, MathContext.DECIMAL64),
-                BigDecimal.valueOf(interval.days()).divide(divisor, MathContext.DECIMAL64),
-                BigDecimal.valueOf(interval.micros()).divide(divisor, MathContext.DECIMAL64));
+                BigDecimal.valueOf(interval.months()).divide(divisor, MathContext.DECIMAL128),
+                BigDecimal.valueOf(interval.days()).divide(divisor, MathContext.DECIMAL128),
+                BigDecimal.valueOf(interval.micros()).divide(divisor, MathContext.DECIMAL128));
     }
 
     /** Months first: the day stays, or is the last one of a shorter month. */
@@ -241,7 +245,10 @@ public final class IntervalKind extends Kind {
             if (count == 0) {
                 return Null.NULL;
             }
-            return isAverage ? quotient(sum, BigDecimal.valueOf(count)) : sum;
+            return isAverage
+                    ? checked((a, b) -> quotient((Interval) a, (BigDecimal) b))
+                            .apply(sum, BigDecimal.valueOf(count))
+                    : sum;
         }
 
         @Override
