@@ -31,6 +31,7 @@ public final class Trace {
     private final List<TraceListener> changeListeners = new ArrayList<>();
     private final List<TraceListener> deliveryListeners = new ArrayList<>();
     private final List<Measurement.Listener> meters = new ArrayList<>();
+    private final List<Measurement.Listener> bystanders = new ArrayList<>();
     /**
      * Classes of messages that the delivery listeners want; few, so they are searched one by one.
      */
@@ -110,6 +111,11 @@ public final class Trace {
         meters.add(listener);
     }
 
+    /** Adds a listener to what processes tell whether or not somebody {@link #isMeasuring}. */
+    public void onRareMeasurement(Measurement.Listener listener) {
+        bystanders.add(listener);
+    }
+
     /** Whether somebody wants measurements. */
     public boolean isMeasuring() {
         return !meters.isEmpty();
@@ -119,6 +125,9 @@ public final class Trace {
     public void measured(String host, Measurement measurement) {
         for (int i = 0; i < meters.size(); i++) {
             meters.get(i).onMeasurement(host, measurement);
+        }
+        for (int i = 0; i < bystanders.size(); i++) {
+            bystanders.get(i).onMeasurement(host, measurement);
         }
     }
 

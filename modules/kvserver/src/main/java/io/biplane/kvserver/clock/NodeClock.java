@@ -17,6 +17,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.clock.RemoteClocks.Standing;
+import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.settings.kv.ClockText;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -289,7 +290,8 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     }
 
     private Behavior<Command> onBoundSynced(BoundSynced synced) {
-        if (synced.outcome() == Disk.SyncOutcome.SYNCED && persistIntervalNanos > 0) {
+        DiskFailure.requireSynced(synced.outcome(), "the bound of the clock");
+        if (persistIntervalNanos > 0) {
             setup.clock().bound(synced.boundNanos());
             becomeReady();
         }

@@ -2,6 +2,7 @@ package io.biplane.kvserver.invariant;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
@@ -195,6 +196,11 @@ public final class SimulationInvariants implements ReplicaObserver {
         if (!distrusted.contains(promise.from())) {
             support.arrives(promise, peer);
         }
+    }
+
+    @Override
+    public void lacks(NodeId node, String finding) {
+        Invariant.check(distrusted.contains(node), () -> finding);
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.log.DiskFailure;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -211,7 +212,8 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
     }
 
     private Behavior<Command> onSynced(Synced synced) {
-        if (synced.attempt() == attempt && synced.outcome() == Disk.SyncOutcome.SYNCED) {
+        DiskFailure.requireSynced(synced.outcome(), "the proof of a heartbeat");
+        if (synced.attempt() == attempt) {
             sendHeartbeat();
         }
         return this;

@@ -20,6 +20,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.liveness.SupportView.Support;
+import io.biplane.kvserver.log.DiskFailure;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -217,19 +218,18 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
     private Behavior<Command> onSynced(Synced synced) {
         syncing = false;
         SupportCore covered = synced.covered();
-        if (synced.outcome() == Disk.SyncOutcome.SYNCED) {
-            boolean asks = covered.askedUntil().isAfter(durable.askedUntil().max(askedBefore));
-            durable = covered;
-            SupportView given = covered.view();
-            setup.view().set(new SupportView(given.given(), core.view().received()));
-            if (asks) {
-                ask();
-            }
-            Timestamp now = setup.clock().now();
-            for (NodeId peer : synced.toAnswer()) {
-                Promise promise = new Promise(setup.self(), given.given().get(peer), now);
-                setup.nodes().send(peer, SERVICE, promise);
-            }
+        DiskFailure.requireSynced(synced.outcome(), "the promises of support");
+        boolean asks = covered.askedUntil().isAfter(durable.askedUntil().max(askedBefore));
+        durable = covered;
+        SupportView given = covered.view();
+        setup.view().set(new SupportView(given.given(), core.view().received()));
+        if (asks) {
+            ask();
+        }
+        Timestamp now = setup.clock().now();
+        for (NodeId peer : synced.toAnswer()) {
+            Promise promise = new Promise(setup.self(), given.given().get(peer), now);
+            setup.nodes().send(peer, SERVICE, promise);
         }
         if (isAheadOf(covered) || !unanswered.isEmpty()) {
             sync(setup.services().disk());

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.log;
 
+import io.biplane.kernel.host.Disk;
 import io.biplane.raft.LostLogException;
 
 import java.util.Optional;
@@ -31,5 +32,17 @@ public final class DiskFailure extends RuntimeException {
             reason = cause.getMessage() == null ? reason : cause.getMessage();
         }
         return isOfDisk ? Optional.of(reason) : Optional.empty();
+    }
+
+    /**
+     * A later sync that succeeds says nothing of what this one was to cover.
+     *
+     * @param what was to be durable, such as {@code the promises of support}
+     * @throws DiskFailure unless it has succeeded
+     */
+    public static void requireSynced(Disk.SyncOutcome outcome, String what) {
+        if (outcome != Disk.SyncOutcome.SYNCED) {
+            throw new DiskFailure(what + " cannot be written");
+        }
     }
 }

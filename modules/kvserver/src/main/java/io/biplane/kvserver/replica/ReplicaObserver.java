@@ -28,6 +28,9 @@ public interface ReplicaObserver {
     /** A replica starts; it can be asked at any time whether it would serve. */
     default void started(RangeId range, NodeId node, ServingProbe probe) {}
 
+    /** A replica finds at its start that its disk lacks what was durable; its process ends. */
+    default void lacks(NodeId node, String finding) {}
+
     /** A replica has left its range for good. */
     default void gone(RangeId range, NodeId node) {}
 

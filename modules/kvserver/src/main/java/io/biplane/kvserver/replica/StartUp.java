@@ -3,13 +3,13 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
-import io.biplane.base.invariant.Invariant;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kv.api.Lease;
 import io.biplane.kvserver.apply.RangeMachine;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
+import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.log.LogContents;
 import io.biplane.kvserver.log.LogEvent;
 import io.biplane.kvserver.member.Members;
@@ -55,11 +55,19 @@ record StartUp(
         List<LogEvent> prelude = List.of();
         RecoveredState recovered;
         if (state.isEmpty()) {
-            Invariant.check(log.lastIndex() == 0, () -> context.range() + " has a log and no rows");
+            if (log.lastIndex() != 0) {
+                throw lost(context, context.range() + " has a log and no rows");
+            }
             recovered =
                     new RecoveredState(log.hardState(), 0, 0, List.of(), Configuration.empty(), 0);
         } else {
             RangeState known = state.get();
+            if (log.compactedIndex() > known.applied().index()) {
+                throw lost(
+                        context,
+                        "the log was cut at " + log.compactedIndex() + ", above the rows' "
+                                + known.applied());
+            }
             if (isBehind(log, known)) {
                 prelude = List.of(new LogEvent.LogCompacted(
                         known.applied().index(), known.applied().term()));
@@ -88,6 +96,12 @@ record StartUp(
                 loggedLease(log, context.self()));
     }
 
+    /** Only a disk that loses its syncs does that; the observer knows which ones do. */
+    private static DiskFailure lost(ReplicaContext context, String finding) {
+        context.observer().lacks(context.self(), finding);
+        return new DiskFailure(finding + ": the disk has lost what it had synced");
+    }
+
     private static long loggedLease(LogContents log, NodeId self) {
         long highest = 0;
         for (Entry entry : log.entries()) {
@@ -102,10 +116,7 @@ record StartUp(
 
     /** Whether the log does not reach the rows' index, or has another history there. */
     private static boolean isBehind(LogContents log, RangeState state) {
-        Invariant.check(
-                log.compactedIndex() <= state.applied().index(),
-                () -> "the log was cut at " + log.compactedIndex() + ", above the rows' "
-                        + state.applied());
+
         return log.termAt(state.applied().index()) != state.applied().term();
     }
 

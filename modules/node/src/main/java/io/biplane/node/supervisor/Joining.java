@@ -62,7 +62,8 @@ final class Joining {
                                 SeatSynced.class,
                                 synced -> synced.outcome() == Disk.SyncOutcome.SYNCED
                                         ? stash.unstashAll(begin.get())
-                                        : Behaviors.stopped())
+                                        : SystemClusterSupervisor.endOverDisk(
+                                                services, "the id of the node cannot be written"))
                         .onAnyMessage(order -> {
                             stash.stash(order);
                             return Behaviors.same();

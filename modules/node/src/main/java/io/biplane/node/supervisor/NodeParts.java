@@ -259,6 +259,9 @@ final class NodeParts {
                     kv.views().version().set(to);
                 }
                 durable.run();
+            } else {
+                SystemClusterSupervisor.endOverDisk(
+                        services, "the cluster version cannot be written");
             }
         });
     }

@@ -186,12 +186,7 @@ public final class SystemClusterSupervisor {
                     if (counted.outcome() == Disk.SyncOutcome.SYNCED) {
                         return next.get();
                     }
-                    services.emit(new NodeChange.EndedOverDisk(
-                            services.hostName(),
-                            true,
-                            "the start of the process cannot be written"));
-                    services.exit();
-                    return Behaviors.same();
+                    return endOverDisk(services, "the start of the process cannot be written");
                 })
                 .onAnyMessage(order -> keep(stash, order))
                 .build();
@@ -236,7 +231,8 @@ public final class SystemClusterSupervisor {
                 .onMessage(ControlRead.class, this::onControlRead)
                 .onMessage(ClockNews.class, this::onClockNews)
                 .onMessage(Outcast.class, message -> endOverPeers(parts.services(), message))
-                .onMessage(DiskStalled.class, this::onDiskStalled)
+                .onMessage(
+                        DiskStalled.class, stall -> endOverDisk(parts.services(), stall.reason()))
                 .onMessageEquals(NodesChanged.INSTANCE, this::onNodesChanged)
                 .onMessage(NodeCommand.Drain.class, this::onDrain)
                 .onMessage(NodeCommand.RunSql.class, this::onRunSql)
@@ -248,9 +244,9 @@ public final class SystemClusterSupervisor {
                 .onSignal(ChildFailed.class, this::onPartFailed);
     }
 
-    private Behavior<Command> onDiskStalled(DiskStalled stall) {
-        HostServices services = parts.services();
-        services.emit(new NodeChange.EndedOverDisk(services.hostName(), true, stall.reason()));
+    /** Ends the process; the next one may fare better. */
+    static Behavior<Command> endOverDisk(HostServices services, String reason) {
+        services.emit(new NodeChange.EndedOverDisk(services.hostName(), true, reason));
         services.exit();
         return Behaviors.same();
     }

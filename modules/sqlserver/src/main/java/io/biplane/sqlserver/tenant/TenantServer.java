@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kv.api.BatchAnswer;
@@ -21,6 +22,7 @@ import io.biplane.sql.flow.FlowPlans;
 import io.biplane.sql.session.TenantSql;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
@@ -214,7 +216,12 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 // A copy on its way may have a table that came and went.
                 catalogCache.distrustLoads();
             }
+            ClusterVersion before = state.version();
             state.rows(rows);
+            if (state.isStarting() || !state.version().equals(before)) {
+                setup.services()
+                        .measured(new VersionRead(state.tenant(), state.name(), state.version()));
+            }
             registry.peers().instances(rows.instances());
             onRowsRead(waiters);
         } else {

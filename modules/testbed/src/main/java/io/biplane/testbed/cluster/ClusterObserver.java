@@ -1,6 +1,5 @@
 package io.biplane.testbed.cluster;
 
-import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.StateChange;
@@ -33,8 +32,6 @@ final class ClusterObserver {
     private final TreeMap<String, NodeId> ids = new TreeMap<>();
 
     private final ShownStates shown = new ShownStates();
-
-    private final TreeMap<String, ClusterVersion> versions = new TreeMap<>();
 
     private final Consumer<String> onProcessEnd;
     private final BiConsumer<String, NodeId> identified;
@@ -170,8 +167,6 @@ final class ClusterObserver {
             view.sessions++;
         } else if (change instanceof SqlServerChange.SessionClosed) {
             view.sessions--;
-        } else if (change instanceof SqlServerChange.VersionFinalized finalized) {
-            versions.put(finalized.virtualCluster(), finalized.version());
         }
     }
 
@@ -244,10 +239,6 @@ final class ClusterObserver {
 
     int leaders(NodeId node) {
         return count(leaders, node);
-    }
-
-    Optional<ClusterVersion> finalized(String virtualCluster) {
-        return Optional.ofNullable(versions.get(virtualCluster));
     }
 
     private static int count(Map<RangeId, NodeId> holders, NodeId node) {

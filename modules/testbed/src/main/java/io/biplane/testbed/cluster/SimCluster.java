@@ -440,7 +440,8 @@ public final class SimCluster {
 
     /** Active version of a virtual cluster, {@code system} included, as last finalized. */
     public ClusterVersion activeVersion(String virtualCluster) {
-        return observer.finalized(virtualCluster)
+        return versionOrder
+                .active(virtualCluster)
                 .orElseGet(() -> BootstrapLayout.initialVersion(config, virtualCluster));
     }
 

@@ -7,6 +7,7 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.version.Releases;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.tenant.VirtualClusters;
@@ -36,6 +37,9 @@ public final class VersionOrder {
     private final Map<String, ClusterVersion> active;
     /** Virtual clusters with a service, as each machine's process knows it. */
     private final Map<String, Set<String>> served = new TreeMap<>();
+
+    /** Who had each name when a server last read its version; a name may be given again. */
+    private final Map<String, TenantId> ids = new TreeMap<>();
 
     private final VersionGates gates;
     private final InstanceRows instances;
@@ -76,6 +80,11 @@ public final class VersionOrder {
     public void watch(Trace trace, Predicate<String> isOurs) {
         gates.watch(trace, isOurs);
         instances.watch(trace, isOurs);
+        trace.onRareMeasurement((host, measurement) -> {
+            if (measurement instanceof VersionRead read && isOurs.test(host)) {
+                learn(read);
+            }
+        });
         trace.onStateChange(event -> {
             if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
                 ended(fault.host());
@@ -106,6 +115,19 @@ public final class VersionOrder {
     public void read(String host, Collection<String> virtualClusters) {
         virtualClusters.forEach(name -> active.putIfAbsent(name, active.get(SYSTEM)));
         served.put(host, new TreeSet<>(virtualClusters));
+    }
+
+    private void learn(VersionRead read) {
+        boolean isAnother = !read.tenant().equals(ids.put(read.virtualCluster(), read.tenant()));
+        active.merge(
+                read.virtualCluster(),
+                read.version(),
+                (known, now) -> isAnother || now.isAtLeast(known) ? now : known);
+    }
+
+    /** The active version of a virtual cluster; empty for one that nobody has served. */
+    public Optional<ClusterVersion> active(String virtualCluster) {
+        return Optional.ofNullable(active.get(virtualCluster));
     }
 
     /** A machine's process is gone, and what it knew with it. */

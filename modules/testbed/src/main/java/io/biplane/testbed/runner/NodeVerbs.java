@@ -362,11 +362,12 @@ final class NodeVerbs {
         }
         BooleanSupplier isTakenOver = node.isTakenOverFromNow();
         node.drain(options, ended(outcome -> {
+            boolean isOwnEnd = node.endedItself().or(node::refusal).isPresent();
             if (outcome instanceof DrainOutcome.NotRunning
-                    && (isTakenOver.getAsBoolean() || node.endedItself().isPresent())) {
+                    && (isTakenOver.getAsBoolean() || isOwnEnd)) {
                 firing.missed(
                         StepOutcome.Ending.OVERLAPPED,
-                        node.endedItself().isPresent()
+                        isOwnEnd
                                 ? node.name() + " ended itself amid its drain"
                                 : "another step ended " + node.name() + " amid its drain");
             } else if (!(outcome instanceof DrainOutcome.Drained)) {

@@ -115,12 +115,9 @@ public final class ClusterHealth {
                         .filter(node -> !unavailable.contains(node.name()))
                         .isPresent())
                 .count();
-        long wanted = cluster.plan().seeds().stream()
-                .filter(seed -> seed.descriptor().id().equals(range.id()))
-                .mapToLong(seed -> seed.descriptor().replicas().size())
-                .sum();
-        return copies < range.replicas().size()
-                || copies < wanted && cluster.nodes().size() - unavailable.size() >= wanted;
+        // A range that a decommissioning has left with fewer keeps that number
+        // (docs/decisions/0362).
+        return copies < range.replicas().size();
     }
 
     /**
