@@ -42,7 +42,7 @@ public final class DiskFailure extends RuntimeException {
      */
     public static void requireSynced(Disk.SyncOutcome outcome, String what) {
         if (outcome != Disk.SyncOutcome.SYNCED) {
-            throw new DiskFailure(what + " cannot be written");
+            throw new DiskFailure("a sync failed: " + what + " cannot be written");
         }
     }
 }
