@@ -33,7 +33,7 @@ public final class SimScheduler extends AbstractScheduler {
     @Override
     public Cancellable scheduleOnce(
             FiniteDuration delay, Runnable runnable, ExecutionContext executor) {
-        return start(delay.toNanos(), 0, runnable, executor);
+        return start(delay.toNanos(), Repeat.NEVER, runnable, executor);
     }
 
     /** Akka's interface asks for it still. */
@@ -44,7 +44,8 @@ public final class SimScheduler extends AbstractScheduler {
             FiniteDuration interval,
             Runnable runnable,
             ExecutionContext executor) {
-        return start(initialDelay.toNanos(), interval.toNanos(), runnable, executor);
+        return start(
+                initialDelay.toNanos(), new Repeat(interval.toNanos(), true), runnable, executor);
     }
 
     @Override
@@ -53,9 +54,8 @@ public final class SimScheduler extends AbstractScheduler {
             FiniteDuration delay,
             Runnable runnable,
             ExecutionContext executor) {
-        // In virtual time a task takes no time of its own, so a fixed delay and a fixed rate
-        // coincide.
-        return start(initialDelay.toNanos(), delay.toNanos(), runnable, executor);
+        return start(
+                initialDelay.toNanos(), new Repeat(delay.toNanos(), false), runnable, executor);
     }
 
     @Override
@@ -63,11 +63,21 @@ public final class SimScheduler extends AbstractScheduler {
         return 1e9;
     }
 
+    /**
+     * A task takes no virtual time of its own, so a fixed delay and a fixed rate differ only behind
+     * a pause. Source: Akka's {@code Scheduler.scheduleAtFixedRate}.
+     *
+     * @param catchesUp whether each tick that a pause has missed fires when that is over
+     */
+    private record Repeat(long periodNanos, boolean catchesUp) {
+        static final Repeat NEVER = new Repeat(0, false);
+    }
+
     private Cancellable start(
-            long delayNanos, long periodNanos, Runnable runnable, ExecutionContext executor) {
+            long delayNanos, Repeat repeat, Runnable runnable, ExecutionContext executor) {
         LoopProcess running = process.loop().running();
         LoopProcess owner = running == null ? process : running;
-        Timer timer = new Timer(owner, periodNanos, runnable, executor);
+        Timer timer = new Timer(owner, repeat, runnable, executor);
         if (owner.isAlive()) {
             long from = owner.taskNowNanos();
             timer.dueAtNanos = from + Math.max(0, delayNanos);
@@ -80,15 +90,17 @@ public final class SimScheduler extends AbstractScheduler {
     private static final class Timer extends SimEvent implements Cancellable {
         private final LoopProcess owner;
         private final long periodNanos;
+        private final boolean catchesUp;
         private final ExecutionContext executor;
         private Runnable runnable;
         private long dueAtNanos;
         private boolean fired;
         private boolean cancelled;
 
-        Timer(LoopProcess owner, long periodNanos, Runnable runnable, ExecutionContext executor) {
+        Timer(LoopProcess owner, Repeat repeat, Runnable runnable, ExecutionContext executor) {
             this.owner = owner;
-            this.periodNanos = periodNanos;
+            this.periodNanos = repeat.periodNanos();
+            this.catchesUp = repeat.catchesUp();
             this.runnable = periodNanos > 0 ? () -> runOrEnd(runnable) : runnable;
             this.executor = executor;
         }
@@ -119,7 +131,9 @@ public final class SimScheduler extends AbstractScheduler {
                 return;
             }
             if (periodNanos > 0) {
-                owner.loop().at(owner.loop().nowNanos() + periodNanos, this);
+                long nowNanos = owner.loop().nowNanos();
+                dueAtNanos = (catchesUp ? dueAtNanos : nowNanos) + periodNanos;
+                owner.loop().at(Math.max(nowNanos, dueAtNanos), this);
             } else {
                 fired = true;
                 runnable = null;

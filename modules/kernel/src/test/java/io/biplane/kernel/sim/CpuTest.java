@@ -7,6 +7,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.cpu.CostModel;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 class CpuTest {
     private static final long MS = 1_000_000;
@@ -242,17 +244,30 @@ class CpuTest {
     }
 
     @Test
-    void when_aPausedHostResumes_then_aRepeatingTimerFiresOnceAndGoesOn() {
+    void when_aPausedHostResumes_then_aTimerWithAFixedDelayFiresOnceAndGoesOn() {
+        assertThat(ticksAroundAPause(
+                        timers -> timers.startTimerWithFixedDelay("tick", Duration.ofMillis(10))))
+                .containsExactly(10L, 20L, 55L, 65L, 75L);
+    }
+
+    @Test
+    void when_aPausedHostResumes_then_aTimerAtAFixedRateCatchesUp() {
+        assertThat(ticksAroundAPause(
+                        timers -> timers.startTimerAtFixedRate("tick", Duration.ofMillis(10))))
+                .containsExactly(10L, 20L, 55L, 55L, 55L, 60L, 70L);
+    }
+
+    private List<Long> ticksAroundAPause(Consumer<TimerScheduler<String>> start) {
         List<Long> ticks = new ArrayList<>();
         Host host = simulation.addHost("n1", HostSpec.defaults());
         host.boot(services -> Behaviors.<String>withTimers(timers -> {
-            timers.startTimerAtFixedRate("tick", Duration.ofMillis(10));
+            start.accept(timers);
             return Actors.onText(text -> ticks.add(services.monotonicNanos() / MS));
         }));
         simulation.at(25 * MS, host::pause);
-        simulation.at(100 * MS, host::resume);
-        simulation.runUntil(125 * MS);
-        assertThat(ticks).containsExactly(10L, 20L, 100L, 110L, 120L);
+        simulation.at(55 * MS, host::resume);
+        simulation.runUntil(78 * MS);
+        return ticks;
     }
 
     @Test

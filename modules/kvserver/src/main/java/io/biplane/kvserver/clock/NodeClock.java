@@ -158,7 +158,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
         long periodNanos = setup.config().routing().probeNanos();
         // Nodes do not ping in step: the rounds after the first come at a drawn instant.
         long firstNanos = setup.services().random("clock").nextLong(periodNanos);
-        timers.startTimerAtFixedRate(
+        timers.startTimerWithFixedDelay(
                 Timer.PING,
                 Timer.PING,
                 Duration.ofNanos(firstNanos),

@@ -81,7 +81,7 @@ public final class Gossip extends AbstractBehavior<Gossip.Command> {
                 .filter(own -> own.startedAtNanos() > 0)
                 .ifPresent(own -> self.tell(new Changed(List.of(), List.of(own))));
         // Nodes do not speak in step: the first round comes at a drawn instant.
-        timers.startTimerAtFixedRate(
+        timers.startTimerWithFixedDelay(
                 Round.INSTANCE,
                 Round.INSTANCE,
                 Duration.ofNanos(random.nextLong(INTERVAL_NANOS)),

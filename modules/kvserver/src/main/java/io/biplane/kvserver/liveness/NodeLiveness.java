@@ -149,7 +149,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         long periodNanos = setup.config().liveness().heartbeatNanos();
         long firstNanos = setup.services().firstRoundNanos("liveness", periodNanos);
-        timers.startTimerAtFixedRate(
+        timers.startTimerWithFixedDelay(
                 Tick.INSTANCE,
                 Tick.INSTANCE,
                 Duration.ofNanos(firstNanos),

@@ -121,7 +121,7 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         long periodNanos = setup.timings().supportHeartbeatNanos();
         // Stores do not beat in step: the first one comes at a drawn instant.
         long firstNanos = setup.services().random("store-liveness").nextLong(periodNanos);
-        timers.startTimerAtFixedRate(
+        timers.startTimerWithFixedDelay(
                 Tick.INSTANCE,
                 Tick.INSTANCE,
                 Duration.ofNanos(firstNanos),
