@@ -14,6 +14,7 @@ import io.biplane.sql.types.style.TextStyle;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Computes a value from a row. Made once per plan by {@link #of}, shared, without state. */
@@ -133,6 +134,14 @@ public interface Evaluator {
                 return to.kind().fit(to.kind().parse(text, style), to, isAssignment);
             };
         }
+        if (ofElements(cast).filter(Evaluator::isOfSession).isPresent()) {
+            Evaluator one = of(ofElements(cast).orElseThrow());
+            return (row, context) -> operand.evaluate(row, context) instanceof SqlArray array
+                    ? new SqlArray(array.elements().stream()
+                            .map(element -> one.evaluate(new Object[] {element}, context))
+                            .toList())
+                    : Null.NULL;
+        }
         if (isLocal(from, to.kind())) {
             return local(operand, from, to.kind());
         }
@@ -157,14 +166,30 @@ public interface Evaluator {
         }
         Kind from = cast.operand().type().kind();
         Kind to = cast.type().kind();
-        return isStyled(from, to) || isLocal(from, to);
+        // Numbers and bytes are written in several ways, and read in all of them.
+        boolean isReadAlike = !from.isStyled() && (to == Kind.FLOAT8 || to == Kind.BYTES);
+        return isStyled(from, to) && !isReadAlike
+                || isLocal(from, to)
+                || ofElements(cast).filter(Evaluator::isOfSession).isPresent();
+    }
+
+    /** What a cast between arrays does to an element, which is the only column of its row. */
+    private static Optional<Scalar> ofElements(Scalar.Cast cast) {
+        Optional<Kind> to = cast.type().kind().element().filter(kind -> !kind.isNamed());
+        return cast.operand()
+                .type()
+                .kind()
+                .element()
+                .filter(from -> !from.isNamed() && to.isPresent())
+                .map(from -> new Scalar.Cast(
+                        new Scalar.Column(0, SqlType.of(from), "element"),
+                        SqlType.of(to.orElseThrow()),
+                        cast.isAssignment()));
     }
 
     /** Whether a conversion is between an instant and what clocks or calendars show. */
     private static boolean isLocal(Kind from, Kind to) {
-        if (from.element().isPresent() && to.element().isPresent()) {
-            return isLocal(from.element().get(), to.element().get());
-        }
+
         boolean isBetweenTimes = from.category() == Kind.Category.DATETIME
                 && to.category() == Kind.Category.DATETIME;
         return isBetweenTimes && from.isInstant() != to.isInstant();
@@ -172,17 +197,6 @@ public interface Evaluator {
 
     /** Conversions of kinds know no zone but UTC: the time is moved before or behind them. */
     private static Evaluator local(Evaluator operand, Kind from, Kind to) {
-        if (from.element().isPresent()) {
-            Evaluator one = local(
-                    (element, context) -> element[0],
-                    from.element().get(),
-                    to.element().orElseThrow());
-            return (row, context) -> operand.evaluate(row, context) instanceof SqlArray array
-                    ? new SqlArray(array.elements().stream()
-                            .map(element -> one.evaluate(new Object[] {element}, context))
-                            .toList())
-                    : Null.NULL;
-        }
         UnaryOperator<Object> conversion =
                 Types.conversion(from, to).orElseThrow().function();
         return (row, context) -> {

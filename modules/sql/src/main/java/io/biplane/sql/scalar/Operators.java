@@ -86,10 +86,12 @@ public final class Operators {
                         ? operator.body().apply(part, time)
                         : operator.body().apply(time, part));
         long instant = (Long) operands[isIntervalFirst ? 1 : 0];
-        if (by.months() != 0 || by.days() != 0) {
-            Interval days = new Interval(by.months(), by.days(), 0);
-            instant = TimestampText.ofLocal(
-                    move.apply(TimestampText.toLocal(instant, zone), days), zone);
+        for (Interval part :
+                List.of(new Interval(by.months(), 0, 0), new Interval(0, by.days(), 0))) {
+            if (part.months() != 0 || part.days() != 0) {
+                instant = TimestampText.ofLocal(
+                        move.apply(TimestampText.toLocal(instant, zone), part), zone);
+            }
         }
         return move.apply(instant, new Interval(0, 0, by.micros()));
     }

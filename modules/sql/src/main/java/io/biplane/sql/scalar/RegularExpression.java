@@ -25,7 +25,11 @@ public final class RegularExpression {
      */
     private static final int STEPS_MAX = 50_000_000;
 
-    private static final Pattern NAMED_CLASS = Pattern.compile("\\[:(\\w*):]");
+    /** {@code [:digit:]}, or one character as {@code [.a.]} or {@code [=a=]}. */
+    private static final Pattern NAMED_CLASS = Pattern.compile("\\[:(\\w*):]|\\[([.=])(.)\\2]");
+
+    private static final String WORD_BEGIN = "[[:<:]]";
+    private static final String WORD_END = "[[:>:]]";
 
     /** As Java spells them. Source: PostgreSQL 15 manual §9.7.3.2. */
     private static final List<String> CLASSES = List.of(
@@ -71,6 +75,10 @@ public final class RegularExpression {
             char c = pattern.charAt(at++);
             if (c == '\\' && at < pattern.length()) {
                 java.append(c).append(pattern.charAt(at++));
+            } else if (pattern.startsWith(WORD_BEGIN, at - 1)
+                    || pattern.startsWith(WORD_END, at - 1)) {
+                java.append(pattern.startsWith(WORD_BEGIN, at - 1) ? "\\b(?=\\w)" : "\\b(?<=\\w)");
+                at += WORD_BEGIN.length() - 1;
             } else if (c == '[') {
                 at = brackets(pattern, at, java.append(c));
             } else {
@@ -98,7 +106,10 @@ public final class RegularExpression {
                 return at + 1;
             }
             if (c == '[' && named.region(at, pattern.length()).lookingAt()) {
-                java.append(characterClass(named.group(1)));
+                java.append(
+                        named.group(1) == null
+                                ? Pattern.quote(named.group(3))
+                                : characterClass(named.group(1)));
                 at = named.end();
             } else if (c == '\\' && at + 1 < pattern.length()) {
                 java.append(pattern, at, at + 2);

@@ -148,6 +148,10 @@ final class StatementRunner {
 
     private StatementResult begin(Statement.Begin begin, WorkCounters work) {
         if (transaction.isOfBatch()) {
+            // The session's default may be overruled; what the batch itself has said may not.
+            if (!variables.isReadOnly()) {
+                begin.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, 0));
+            }
             transaction.keep(begin.isReadOnly());
             return StatementResult.done("BEGIN", work);
         }

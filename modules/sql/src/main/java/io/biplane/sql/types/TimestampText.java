@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -59,7 +60,7 @@ public final class TimestampText {
             long seconds = local.toEpochSecond(ZoneOffset.UTC);
             if (isZoned) {
                 seconds -= matcher.group(6) == null
-                        ? zone.get().getRules().getOffset(local).getTotalSeconds()
+                        ? offsetSeconds(local, zone.get())
                         : offsetSeconds(matcher.group(6));
             }
             return Math.multiplyExact(seconds, MICROS_PER_SECOND)
@@ -123,7 +124,14 @@ public final class TimestampText {
     public static long ofLocal(long micros, ZoneId zone) {
         LocalDateTime local = LocalDateTime.ofEpochSecond(
                 Math.floorDiv(micros + EPOCH_MICROS, MICROS_PER_SECOND), 0, ZoneOffset.UTC);
-        return micros - zone.getRules().getOffset(local).getTotalSeconds() * MICROS_PER_SECOND;
+        return micros - offsetSeconds(local, zone) * MICROS_PER_SECOND;
+    }
+
+    /** Of an hour that comes twice the second is meant. Source: PostgreSQL 15 manual §B.2. */
+    private static int offsetSeconds(LocalDateTime local, ZoneId zone) {
+        List<ZoneOffset> valid = zone.getRules().getValidOffsets(local);
+        return (valid.size() > 1 ? valid.get(1) : zone.getRules().getOffset(local))
+                .getTotalSeconds();
     }
 
     public static String format(long micros, boolean isZoned) {

@@ -131,4 +131,12 @@ class TransactionBordersTest {
         runAsOneMessage("SET application_name = 'undone'; SELECT 1 / 0");
         assertThat(session.variable("application_name")).isEqualTo("kept");
     }
+
+    @Test
+    void begin_overrules_the_default_of_the_session_and_not_what_its_message_has_said() {
+        assertThat(runAsOneMessage("SELECT 1; SET TRANSACTION READ ONLY; BEGIN READ WRITE"))
+                .contains(SqlState.ACTIVE_TRANSACTION);
+        run(session, "SET default_transaction_read_only = on");
+        assertThat(runAsOneMessage("BEGIN READ WRITE; DELETE FROM t; COMMIT")).isEmpty();
+    }
 }

@@ -34,6 +34,15 @@ public final class ArrayKind extends ElementsKind {
     /** {@code {1,NULL,"a b"}}. Source: PostgreSQL 15 manual §8.15.2. */
     @Override
     public Object parse(String text) {
+        return parse(text, kind::parse);
+    }
+
+    @Override
+    public Object parse(String text, TextStyle style) {
+        return parse(text, item -> kind.parse(item, style));
+    }
+
+    private static Object parse(String text, Function<String, Object> element) {
         String form = text.strip();
         if (!form.startsWith("{")) {
             throw malformed(text);
@@ -41,7 +50,7 @@ public final class ArrayKind extends ElementsKind {
         List<Object> elements = new ArrayList<>();
         int at = skipBlanks(form, 1);
         while (at < form.length() && (form.charAt(at) != '}' || !elements.isEmpty())) {
-            Item item = item(form, at, text);
+            Item item = item(form, at, text, element);
             elements.add(item.value());
             at = skipBlanks(form, item.end());
             if (at >= form.length() || form.charAt(at) == '}') {
@@ -73,7 +82,8 @@ public final class ArrayKind extends ElementsKind {
     /** @param end position behind it */
     private record Item(Object value, int end) {}
 
-    private Item item(String form, int start, String text) {
+    private static Item item(
+            String form, int start, String text, Function<String, Object> element) {
         if (form.charAt(start) == '{') {
             throw Unsupported.ARRAY_DIMENSIONS.at(0).toException();
         }
@@ -106,7 +116,7 @@ public final class ArrayKind extends ElementsKind {
             throw malformed(text);
         }
         boolean isNull = !isQuoted && value.toString().equalsIgnoreCase("null");
-        return new Item(isNull ? Null.NULL : kind.parse(value.toString()), at);
+        return new Item(isNull ? Null.NULL : element.apply(value.toString()), at);
     }
 
     @Override

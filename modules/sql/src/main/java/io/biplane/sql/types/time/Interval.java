@@ -12,12 +12,6 @@ public final class Interval implements Comparable<Interval> {
     static final long DAY_MICROS = 24 * Clock.HOUR_MICROS;
     static final int MONTH_DAYS = 30;
 
-    /**
-     * Decimal places of a day that are kept: far below a microsecond, far above what division
-     * leaves.
-     */
-    private static final int DAY_PLACES = 14;
-
     private final int months;
     private final int days;
     private final long micros;
@@ -75,12 +69,15 @@ public final class Interval implements Comparable<Interval> {
         int wholeMonths = months.setScale(0, RoundingMode.DOWN).intValueExact();
         BigDecimal ofMonth = months.subtract(BigDecimal.valueOf(wholeMonths))
                 .multiply(BigDecimal.valueOf(MONTH_DAYS));
-        BigDecimal allDays = days.add(ofMonth).setScale(DAY_PLACES, RoundingMode.HALF_EVEN);
-        int wholeDays = allDays.setScale(0, RoundingMode.DOWN).intValueExact();
-        BigDecimal ofDay = allDays.subtract(BigDecimal.valueOf(wholeDays))
-                .multiply(BigDecimal.valueOf(DAY_MICROS));
-        long rounded = micros.add(ofDay).setScale(0, RoundingMode.HALF_EVEN).longValueExact();
-        return new Interval(wholeMonths, wholeDays, rounded);
+        BigDecimal day = BigDecimal.valueOf(DAY_MICROS);
+        // Rounded first: a third of 300 days is no hair short of 100.
+        BigDecimal[] daysAndRest = days.add(ofMonth)
+                .multiply(day)
+                .setScale(0, RoundingMode.HALF_EVEN)
+                .divideAndRemainder(day);
+        long rounded =
+                micros.add(daysAndRest[1]).setScale(0, RoundingMode.HALF_EVEN).longValueExact();
+        return new Interval(wholeMonths, daysAndRest[0].intValueExact(), rounded);
     }
 
     @Override
