@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
  * A test that shows a known bug: it fails when none of its seeds does.
  *
  * <p>What its seeds show is reported as skipped, with the message that a failure has, and no seed
- * is kept. A seed that is asked for by {@code -Dbiplane.seed} or {@link Seed} fails as any other
- * does, so that the bug can be looked at.
+ * is kept. A seed that is asked for by {@code -Dbiplane.seed} fails as any other does, so that the
+ * bug can be looked at.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

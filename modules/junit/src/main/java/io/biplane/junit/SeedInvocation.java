@@ -95,7 +95,7 @@ record SeedInvocation(
         TrialResult result = run.result();
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
-            boolean isKnown = !why.isEmpty() && plan.isKnownBug(result);
+            boolean isKnown = (!why.isEmpty() || alone.isPresent()) && plan.isKnownBug(result);
             Shrinking shrinking = new Shrinking(plan, trial, run);
             Part smallest =
                     wanted.part().isWhole() && !isKnown ? shrinking.smallest(limit) : wanted.part();

@@ -17,6 +17,7 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
+import org.opentest4j.MultipleFailuresError;
 import org.opentest4j.TestAbortedException;
 
 import java.util.ArrayList;
@@ -48,6 +49,9 @@ record TrialResult(
     private static final String THE_TEST = "the test";
 
     private static final String AND_THEN = "\nand then: ";
+
+    /** Further failures of a run that its message has. Our choice. */
+    private static final int TOLD_MAX = 10;
 
     /** Of a test that returned. */
     static TrialResult of(RunResult result) {
@@ -84,6 +88,7 @@ record TrialResult(
                 origin.getClass().getSimpleName() + Place.of(test.type(), origin),
                 thrown.getMessage()
                         + besides.stream()
+                                .limit(TOLD_MAX)
                                 .map(other -> AND_THEN + told(test, other))
                                 .collect(Collectors.joining()),
                 result,
@@ -204,6 +209,17 @@ record TrialResult(
     boolean says(ExpectedToFail bug) {
         List<String> texts = new ArrayList<>(List.of(kind + "\n" + detail.split(AND_THEN, 2)[0]));
         besides.forEach(thrown -> texts.add(thrown.toString()));
+        allThrown()
+                .filter(MultipleFailuresError.class::isInstance)
+                .flatMap(several -> ((MultipleFailuresError) several)
+                        .getFailures().stream()
+                                .map(one ->
+                                        several.getMessage()
+                                                        .strip()
+                                                        .lines()
+                                                        .findFirst()
+                                                        .orElse("") + "\n" + one))
+                .forEach(texts::add);
         run.ifPresent(result -> FailureText.broken(result)
                 .filter(finding -> !finding.contains(THE_TEST + ": "))
                 .forEach(texts::add));

@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -62,6 +63,14 @@ class SecondFailuresTest {
         void runs(Simulation simulation) {
             assertThrows(AssertionError.class, () -> Expect.never("other"));
             fail("known");
+        }
+    }
+
+    static class AllAtOnce {
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "bug", saying = "known")
+        void runs(Simulation simulation) {
+            assertAll(() -> fail("known"), () -> fail("other"));
         }
     }
 
@@ -132,6 +141,7 @@ class SecondFailuresTest {
                 Arguments.of(BehindACheck.class, "say throwing = IllegalStateException.class"),
                 Arguments.of(BehindABound.class, "it does not say 'kv.p99' of all that is broken"),
                 Arguments.of(Caught.class, "it does not say 'known' of all that is broken"),
+                Arguments.of(AllAtOnce.class, "it does not say 'known' of all that is broken"),
                 Arguments.of(Afterwards.class, "and then: IllegalStateException"),
                 Arguments.of(InALaterVariant.class, "nodes=4: other"),
                 Arguments.of(Pinned.class, "seeds it rained"),
@@ -147,6 +157,22 @@ class SecondFailuresTest {
 
         assertThat(launched.lines()).anyMatch(line -> line.startsWith("failed "));
         assertThat(launched.messages().get(0)).contains(words);
+    }
+
+    static class PinnedBug {
+        @BiplaneTest
+        @Seed(1)
+        @ExpectedToFail(value = "bug", saying = "known", throwing = IllegalStateException.class)
+        void runs(Simulation simulation) {
+            throw new IllegalStateException(
+                    assertThrows(AssertionError.class, () -> Expect.never("known"))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void a_known_bug_may_be_pinned_to_its_seed_and_be_thrown_as_something_else() {
+        assertThat(Launched.run(PinnedBug.class, folder).lines()).containsExactly("aborted seed 1");
     }
 
     static class Omits {

@@ -5,6 +5,9 @@ import org.opentest4j.TestAbortedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,9 +36,11 @@ public final class AlsoFailed extends RuntimeException {
             return thrown.stream().findFirst().map(Throwable.class::cast);
         }
         Throwable first = failures.get(0);
+        Set<String> seen = behind(first).stream()
+                .map(Throwable::toString)
+                .collect(Collectors.toCollection(TreeSet::new));
         for (Throwable other : failures) {
-            if (!tells(first, other)
-                    && behind(first).stream().noneMatch(one -> tells(one, other))) {
+            if (seen.add(other.toString()) && !tells(first, other)) {
                 first.addSuppressed(new AlsoFailed(other));
             }
         }
@@ -50,9 +55,14 @@ public final class AlsoFailed extends RuntimeException {
                 .toList();
     }
 
+    /** Whether one failure is the other, or is what a test has made of it. */
     private static boolean tells(Throwable one, Throwable other) {
-        return Stream.iterate(one, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .anyMatch(cause -> cause.toString().equals(other.toString()));
+        boolean hasWords = other instanceof AssertionError
+                && other.getMessage() != null
+                && other.getMessage().equals(one.getMessage());
+        return hasWords
+                || Stream.iterate(one, Objects::nonNull, Throwable::getCause)
+                        .limit(CAUSES_MAX)
+                        .anyMatch(cause -> cause.toString().equals(other.toString()));
     }
 }
