@@ -25,7 +25,7 @@ public final class ClockSkew {
      */
     public static List<Operation> widened(List<Operation> operations, long differenceNanosMax) {
         List<long[]> events = new ArrayList<>(2 * operations.size());
-        // A process keeps its own order, also where its clock has stepped back.
+        // The invocations of a process keep their order, also where its clock has stepped back.
         Map<Long, Long> lastInvoked = new TreeMap<>();
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);

@@ -88,6 +88,11 @@ public final class LatencyChecker {
                         "nothing that budget " + budget.name + " is about was acknowledged");
                 continue;
             }
+            if (nanos(inPhase.get(0)) < 0) {
+                report.undecided(inPhase.get(0).describe()
+                        + " returns before it is invoked; does each event have its time?");
+                continue;
+            }
             report.judged();
             long rank = (inPhase.size() * (long) budget.perMillion + ALL - 1) / ALL;
             Operation at = inPhase.get((int) rank - 1);

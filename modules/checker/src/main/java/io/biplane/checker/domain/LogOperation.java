@@ -140,12 +140,15 @@ record LogOperation(
     }
 
     /** From {@code [offset, message]}, or {@code [null, message]} if nobody knows where. */
-    private static Optional<Message> message(Object value, int step) {
+    private Optional<Message> message(Object value, int step) throws ModelMismatchException {
         if (!(value instanceof List<?> pair) || pair.size() != 2) {
             return Optional.empty();
         }
         if (pair.get(0) instanceof Nil) {
             return Optional.of(new Message(Optional.empty(), pair.get(1), step));
+        }
+        if (pair.get(0) instanceof Long offset && offset < 0) {
+            throw mismatch(operation, "offsets from 0 on");
         }
         return pair.get(0) instanceof Long offset
                 ? Optional.of(new Message(Optional.of(offset), pair.get(1), step))

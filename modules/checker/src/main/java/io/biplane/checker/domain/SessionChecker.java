@@ -46,6 +46,12 @@ public final class SessionChecker {
                 report.undecided(operation.describe() + " is not [key, number]");
                 continue;
             }
+            if (Row.of(operation.input())
+                    .filter(asked -> !asked.key().equals(row.get().key()))
+                    .isPresent()) {
+                report.undecided(operation.describe() + " is answered with another key");
+                continue;
+            }
             report.judged();
             Place place = new Place(operation.process(), row.get().key());
             Optional<BigInteger> number = Whole.big(row.get().value());

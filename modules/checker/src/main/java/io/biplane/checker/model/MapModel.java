@@ -55,7 +55,10 @@ public final class MapModel implements Model<Object> {
 
     private Transition<Object> putIfAbsent(Operation operation) throws ModelMismatchException {
         Object value = second(operation, operation.input());
-        Object told = operation.isOk() ? second(operation, operation.output()) : Nil.NIL;
+        Object told = operation.isOk() ? seen(operation) : Nil.NIL;
+        if (operation.isOk() && !(told instanceof Boolean)) {
+            throw new ModelMismatchException(name(), operation, "[key, true] or [key, false]");
+        }
         return state -> {
             boolean puts = state instanceof Nil;
             if (operation.isOk() && !told.equals(puts)) {
@@ -67,6 +70,9 @@ public final class MapModel implements Model<Object> {
 
     private Object seen(Operation operation) throws ModelMismatchException {
         List<?> list = list(operation, operation.output());
+        if (!list.get(0).equals(partition(operation))) {
+            throw new ModelMismatchException(name(), operation, "the key that was asked for");
+        }
         return list.size() == 1 ? Nil.NIL : list.get(1);
     }
 

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -196,17 +197,17 @@ public final class MultiRegisterModel implements Model<Registers> {
         if (!operation.input().equals(told)) {
             List<Step> asked = steps(operation.f(), operation.input()).orElse(List.of());
             boolean saysKeys = !asked.isEmpty() || !operation.f().equals("read");
-            if (saysKeys
-                    && !asked.stream()
-                            .map(MultiRegisterModel::asked)
-                            .toList()
-                            .equals(steps.stream()
-                                    .map(MultiRegisterModel::asked)
-                                    .toList())) {
+            if (saysKeys && !asked(operation, asked).equals(asked(operation, steps))) {
                 throw new ModelMismatchException(name, operation, "the steps that were invoked");
             }
         }
         return steps;
+    }
+
+    /** The keys of a read have no order: they may be those of an object. */
+    private static Collection<Step> asked(Operation operation, List<Step> steps) {
+        List<Step> asked = steps.stream().map(MultiRegisterModel::asked).toList();
+        return operation.f().equals("read") ? new LinkedHashSet<>(asked) : asked;
     }
 
     /** A step without what only the answer tells. */
