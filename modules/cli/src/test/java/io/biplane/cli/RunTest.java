@@ -216,13 +216,41 @@ class RunTest {
         while (!session.interruption().isRequested()) {
             Thread.onSpinWait();
         }
-        assertThat(session.run("run", scenario("1s").toString()))
+        assertThat(session.run(
+                        "run",
+                        scenario("1s").toString(),
+                        "--set",
+                        "expect={ sometimes: [drained], overall: { kv.operations: \">= 100\" } }"))
                 .as(session.err())
                 .isEqualTo(130);
         session.interruption().finish();
         signal.join();
         assertThat(session.out()).contains("INTERRUPTED");
         assertThat(folder.resolve("store/latest/results.json")).exists();
+        assertThat(folder.resolve("store/latest/junit.xml"))
+                .content()
+                .as("what it has not reached")
+                .contains("failures=\"0\"");
+    }
+
+    @Test
+    void when_aStepNeverFires_then_junitXmlHasThatAsSkipped() throws Exception {
+        assertThat(session()
+                        .run(
+                                "run",
+                                scenario("1s").toString(),
+                                "--set",
+                                "timeline=[{ when: dead(n2), id: late, kill: n1 }]"))
+                .isEqualTo(3);
+        assertThat(folder.resolve("store/latest/junit.xml")).content().contains("skipped=\"1\"");
+    }
+
+    @Test
+    void when_aFlagHasSeveralLines_then_theRunCanBeReplayed() throws Exception {
+        assertThat(session().run("run", scenario("1s").toString(), "--set", "description=one\ntwo"))
+                .isZero();
+        assertThat(session().run("replay", folder.resolve("store/latest").toString()))
+                .isZero();
     }
 
     /**

@@ -39,9 +39,11 @@ public record ReplayLine(
         List<Long> untilNanos) {
     private static final String NAME = "replay.txt";
 
-    private static final Pattern LINE = Pattern.compile("(biplane replay (" + ShellWord.PATTERN
-            + ") .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
-            + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*");
+    private static final Pattern LINE = Pattern.compile(
+            "(biplane replay (" + ShellWord.PATTERN
+                    + ") .*?)\\s+# seed=(\\d+) build=(\\S+) trace=(\\S*)"
+                    + "(?: until=([0-9]{1,18}(?:,[0-9]{1,18})*))?\\s*",
+            Pattern.DOTALL);
 
     public ReplayLine {
         digests = List.copyOf(digests);

@@ -90,7 +90,10 @@ public final class JunitReport implements ReportWriter {
         Stream<Case> checks = variant.findings().checks().stream().map(JunitReport::ofCheck);
         Stream<Case> thresholds =
                 variant.findings().thresholds().stream().map(JunitReport::ofThreshold);
-        return Stream.concat(checks, thresholds).toList();
+        // A note alone makes a run inconclusive, such as that of a step which never fired.
+        Stream<Case> notes = variant.findings().notes().stream()
+                .map(note -> new Case(note, Outcome.UNKNOWN, note, ""));
+        return Stream.of(checks, thresholds, notes).flatMap(cases -> cases).toList();
     }
 
     private static Case ofCheck(CheckResult check) {

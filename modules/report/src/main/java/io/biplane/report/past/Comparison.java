@@ -105,7 +105,8 @@ public record Comparison(
             remarks.add("the seeds differ: " + first.seeds() + " and " + second.seeds());
         }
         boolean same = !variants.isEmpty()
-                && first.variants().size() == second.variants().size()
+                && variants.size() == first.variants().size()
+                && variants.size() == second.variants().size()
                 && variants.stream()
                         .allMatch(variant -> !variant.first().digest().isEmpty()
                                 && variant.first()

@@ -52,7 +52,7 @@ record JsonTree(Map<String, Object> fields) {
                 }
                 yield items;
             }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             default -> parser.getText();
         };
@@ -65,9 +65,14 @@ record JsonTree(Map<String, Object> fields) {
 
     /** A number. */
     OptionalDouble number(String name) {
-        return fields.get(name) instanceof Double number
-                ? OptionalDouble.of(number)
+        return fields.get(name) instanceof Number number
+                ? OptionalDouble.of(number.doubleValue())
                 : OptionalDouble.empty();
+    }
+
+    /** A whole number, with all its digits; 0 when there is none. */
+    long whole(String name) {
+        return fields.get(name) instanceof Number number ? number.longValue() : 0;
     }
 
     /** An object; one without fields when there is none. */

@@ -111,7 +111,7 @@ public record PastRun(
                 folder,
                 Kind.RUN,
                 json.text("name"),
-                number(json.number("seed").orElse(0)),
+                String.valueOf(json.whole("seed")),
                 json.text("build"),
                 json.text("replay"),
                 json.text("verdict").toUpperCase(Locale.ROOT),

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Two folders written by hand, with one difference of each kind. */
@@ -80,6 +81,30 @@ class ComparisonTest {
 
         assertThat(comparison.remarks()).containsExactly("the traces are the same, event by event");
         assertThat(comparison.variants().get(0).differences()).isEmpty();
+    }
+
+    @Test
+    void seedsAreComparedWithAllTheirDigits() throws IOException {
+        PastRun first = run("a", 9_007_199_254_740_993L, "0.1+a", "500000000", "held");
+        PastRun second = run("b", 9_007_199_254_740_992L, "0.1+a", "500000000", "held");
+
+        assertThat(Comparison.of(first, second).remarks())
+                .contains("the seeds differ: 9007199254740993 and 9007199254740992");
+    }
+
+    @Test
+    void tracesAreNotTheSameWhereOnlySomeVariantsAre() throws IOException {
+        List<PastRun> runs = new ArrayList<>();
+        for (String own : List.of("a", "b")) {
+            Path run = Files.createDirectories(folder.resolve(own));
+            Files.writeString(run.resolve("results.json"), """
+                    { "variants": [ { "variant": "both", "digest": "1" }, { "variant": "OWN", "digest": "OWN" } ] }
+                    """.replace("OWN", own));
+            runs.add(PastRun.read(run));
+        }
+
+        assertThat(Comparison.of(runs.get(0), runs.get(1)).remarks())
+                .noneMatch(remark -> remark.contains("traces"));
     }
 
     @Test

@@ -121,7 +121,9 @@ final class VariantOutcome {
         scenario.expectations()
                 .always()
                 .forEach(check -> checks.add(check(seen, check, interrupted)));
-        scenario.expectations().sometimes().forEach(coverage -> checks.add(coverage(coverage)));
+        scenario.expectations()
+                .sometimes()
+                .forEach(coverage -> checks.add(coverage(coverage, interrupted)));
         scenario.loads()
                 .forEach(load ->
                         WrongStatements.of(load, loads.history().events()).ifPresent(checks::add));
@@ -141,7 +143,11 @@ final class VariantOutcome {
         markCalms();
         List<ThresholdResult> thresholds = new ThresholdEvaluator(
                         scenario, faults, loads.samples(), recorder::countBetween, span)
-                .evaluate(scenario.expectations().thresholds());
+                .evaluate(scenario.expectations().thresholds()).stream()
+                        .map(bound -> interrupted && bound.untilNanos() >= span.untilNanos()
+                                ? bound.cutOff()
+                                : bound)
+                        .toList();
         List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
         if (!interrupted) {
             if (!isSafetyOnly) {
@@ -318,12 +324,12 @@ final class VariantOutcome {
         return broken ? RunVerdict.FAILED : unknown ? RunVerdict.INCONCLUSIVE : RunVerdict.PASSED;
     }
 
-    private CheckResult coverage(Coverage coverage) {
+    private CheckResult coverage(Coverage coverage, boolean interrupted) {
         long count = recorder.countBetween(coverage.stateChange(), 0, span.untilNanos());
         return new CheckResult(
                 "sometimes " + coverage.label(),
                 CheckResult.Kind.SOMETIMES,
-                count > 0 ? Outcome.HELD : Outcome.BROKEN,
+                count > 0 ? Outcome.HELD : interrupted ? Outcome.UNKNOWN : Outcome.BROKEN,
                 count > 0
                         ? count + (count == 1 ? " time" : " times")
                         : "never happened: the run did not exercise it",

@@ -27,4 +27,17 @@ public record ThresholdResult(
         OptionalDouble value,
         long fromNanos,
         long untilNanos,
-        OptionalLong atNanos) {}
+        OptionalLong atNanos) {
+    /** Of a window whose rest was never run: it may have come out either way. */
+    public ThresholdResult cutOff() {
+        return new ThresholdResult(
+                threshold,
+                step,
+                Outcome.UNKNOWN,
+                measured,
+                value,
+                fromNanos,
+                untilNanos,
+                OptionalLong.empty());
+    }
+}
