@@ -161,12 +161,15 @@ public final class Unparser {
                 + clause(" DEFAULT ", column.defaultValue());
     }
 
+    private static String begin(Statement.Begin begin) {
+        return begin.isReadOnly()
+                .map(is -> is ? "BEGIN READ ONLY" : "BEGIN READ WRITE")
+                .orElse("BEGIN");
+    }
+
     private static String session(Statement.Session session) {
         if (session instanceof Statement.Begin begin) {
-            return "BEGIN"
-                    + begin.isReadOnly()
-                            .map(is -> is ? " READ ONLY" : " READ WRITE")
-                            .orElse("");
+            return begin(begin);
         }
         if (session instanceof Statement.Commit) {
             return "COMMIT";

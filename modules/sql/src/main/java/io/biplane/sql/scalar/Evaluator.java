@@ -166,9 +166,7 @@ public interface Evaluator {
         }
         Kind from = cast.operand().type().kind();
         Kind to = cast.type().kind();
-        // Numbers and bytes are written in several ways, and read in all of them.
-        boolean isReadAlike = !from.isStyled() && (to == Kind.FLOAT8 || to == Kind.BYTES);
-        return isStyled(from, to) && !isReadAlike
+        return isStyled(from, to)
                 || isLocal(from, to)
                 || ofElements(cast).filter(Evaluator::isOfSession).isPresent();
     }
@@ -217,7 +215,7 @@ public interface Evaluator {
     /** Whether a conversion is one by text that depends on the session. */
     private static boolean isStyled(Kind from, Kind to) {
         return from.isStyled() && to.category() == Kind.Category.STRING
-                || to.isStyled()
+                || to.isReadByStyle()
                         && (from.category() == Kind.Category.STRING || from == Kind.UNKNOWN);
     }
 

@@ -5,13 +5,8 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.TimestampText;
-import io.biplane.sql.types.time.Interval;
-import io.biplane.sql.types.time.IntervalKind;
 
-import java.time.ZoneId;
 import java.util.List;
-import java.util.function.BiFunction;
 
 /** Operators as functions: those that every kind has, and those that kinds bring along. */
 public final class Operators {
@@ -64,35 +59,13 @@ public final class Operators {
                         operator.symbol(), kinds, result, a -> body.apply(a[0], a[1]));
             }
             Function plain = Function.infix(operator.symbol(), kinds, result, operator.body());
-            return operator.result().isInstant() && kinds.contains(IntervalKind.INTERVAL)
+            return operator.body() instanceof OperatorSignature.Zoned zoned
                     ? plain.inSession((a, session) ->
-                            moved(operator, a, session.style().settings().zone()))
+                            zoned.apply(a[0], a[1], session.style().settings().zone()))
                     : plain;
         }
         OperatorSignature.Body body = operator.body();
         return Function.prefix(
                 operator.symbol(), List.of(operator.right()), result, a -> body.apply(a[0], a[0]));
-    }
-
-    /**
-     * An instant and an interval: months and days are those of the zone's calendar, and need not
-     * have 24 hours. Source: PostgreSQL 15 manual §9.9.
-     */
-    private static Object moved(OperatorSignature operator, Object[] operands, ZoneId zone) {
-        boolean isIntervalFirst = operands[0] instanceof Interval;
-        Interval by = (Interval) operands[isIntervalFirst ? 0 : 1];
-        BiFunction<Long, Interval, Long> move = (time, part) -> (Long)
-                (isIntervalFirst
-                        ? operator.body().apply(part, time)
-                        : operator.body().apply(time, part));
-        long instant = (Long) operands[isIntervalFirst ? 1 : 0];
-        for (Interval part :
-                List.of(new Interval(by.months(), 0, 0), new Interval(0, by.days(), 0))) {
-            if (part.months() != 0 || part.days() != 0) {
-                instant = TimestampText.ofLocal(
-                        move.apply(TimestampText.toLocal(instant, zone), part), zone);
-            }
-        }
-        return move.apply(instant, new Interval(0, 0, by.micros()));
     }
 }

@@ -59,6 +59,11 @@ final class BytesKind extends Kind {
     }
 
     @Override
+    public boolean isReadByStyle() {
+        return false;
+    }
+
+    @Override
     public String format(Object value, TextStyle style) {
         return style.settings().isByteaEscaped() ? escaped((Bytes) value) : format(value);
     }

@@ -88,6 +88,11 @@ final class FloatKind extends Kind {
         return true;
     }
 
+    @Override
+    public boolean isReadByStyle() {
+        return false;
+    }
+
     /** With {@code extra_float_digits} of 0 or less so many digits more than 15. */
     @Override
     public String format(Object value, TextStyle style) {

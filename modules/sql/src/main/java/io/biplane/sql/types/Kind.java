@@ -170,6 +170,11 @@ public abstract class Kind {
         return false;
     }
 
+    /** Whether what a text means depends on the session, and not only how a value is written. */
+    public boolean isReadByStyle() {
+        return isStyled();
+    }
+
     /** Whether values are instants, of which clocks show what the session's zone says. */
     public boolean isInstant() {
         return false;

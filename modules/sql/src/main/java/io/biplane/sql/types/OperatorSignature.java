@@ -1,5 +1,7 @@
 package io.biplane.sql.types;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,17 @@ public record OperatorSignature(
     @FunctionalInterface
     public interface Body {
         Object apply(Object left, Object right);
+    }
+
+    /** A body that goes by the calendar of the session's zone. */
+    @FunctionalInterface
+    public interface Zoned extends Body {
+        Object apply(Object left, Object right, ZoneId zone);
+
+        @Override
+        default Object apply(Object left, Object right) {
+            return apply(left, right, ZoneOffset.UTC);
+        }
     }
 
     public static OperatorSignature infix(

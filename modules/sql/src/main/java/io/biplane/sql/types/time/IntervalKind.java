@@ -15,6 +15,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.ByteBuffer;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,9 +126,9 @@ public final class IntervalKind extends Kind {
                 infix("/", this, FLOAT8, this, (a, b) -> quotient((Interval) a, decimal(b))),
                 OperatorSignature.prefix("-", this, this, checked((a, b) -> negated(a)))));
         for (Kind kind : List.of(TIMESTAMP, TIMESTAMPTZ)) {
-            all.add(infix("+", kind, this, kind, (a, b) -> plus((Long) a, (Interval) b)));
-            all.add(infix("+", this, kind, kind, (a, b) -> plus((Long) b, (Interval) a)));
-            all.add(infix("-", kind, this, kind, (a, b) -> plus((Long) a, negated(b))));
+            all.add(moving("+", kind, this, (a, b, zone) -> plus((Long) a, (Interval) b, zone)));
+            all.add(moving("+", this, kind, (a, b, zone) -> plus((Long) b, (Interval) a, zone)));
+            all.add(moving("-", kind, this, (a, b, zone) -> plus((Long) a, negated(b), zone)));
             all.add(infix("-", kind, kind, this, (a, b) -> difference((Long) a - (Long) b)));
         }
         Kind date = DateKind.DATE;
@@ -144,6 +145,16 @@ public final class IntervalKind extends Kind {
                 TIMESTAMP,
                 (a, b) -> plus((Long) DateKind.toTimestamp(a), negated(b))));
         return all;
+    }
+
+    /** Of a timestamp and an interval; one that is no instant has no zone. */
+    private OperatorSignature moving(
+            String symbol, Kind left, Kind right, OperatorSignature.Zoned body) {
+        Kind time = left == this ? right : left;
+        OperatorSignature.Zoned inZone =
+                (a, b, zone) -> checked((x, y) -> body.apply(x, y, zone)).apply(a, b);
+        return OperatorSignature.infix(
+                symbol, left, right, time, time.isInstant() ? inZone : checked(body));
     }
 
     private static OperatorSignature infix(
@@ -186,6 +197,21 @@ public final class IntervalKind extends Kind {
                 BigDecimal.valueOf(interval.months()).divide(divisor, MathContext.DECIMAL128),
                 BigDecimal.valueOf(interval.days()).divide(divisor, MathContext.DECIMAL128),
                 BigDecimal.valueOf(interval.micros()).divide(divisor, MathContext.DECIMAL128));
+    }
+
+    /**
+     * Months and days are those of a zone's calendar, and need not have 24 hours. Source:
+     * PostgreSQL 15 manual §9.9.
+     */
+    private static Long plus(long instant, Interval by, ZoneId zone) {
+        long moved = instant;
+        for (Interval part :
+                List.of(new Interval(by.months(), 0, 0), new Interval(0, by.days(), 0))) {
+            if (part.months() != 0 || part.days() != 0) {
+                moved = TimestampText.ofLocal(plus(TimestampText.toLocal(moved, zone), part), zone);
+            }
+        }
+        return Math.addExact(moved, by.micros());
     }
 
     /** Months first: the day stays, or is the last one of a shorter month. */
