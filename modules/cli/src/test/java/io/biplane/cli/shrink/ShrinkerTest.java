@@ -473,8 +473,8 @@ class ShrinkerTest {
     void a_step_goes_that_only_the_run_without_load_needed() throws Exception {
         Predicate<Scenario> fails = scenario -> has(scenario, "still")
                 && (has(scenario, "apart") || scenario.load("kv").isPresent());
-        // What is expected of a load would keep it.
-        String file = FILE.substring(0, FILE.indexOf("expect:"));
+        // A step that names the load's range would keep the load.
+        String file = FILE.replaceAll(".*id: moved.*\n", "");
 
         assertThat(shrink(engine(fails, any -> false), 1, file).scenario().timeline())
                 .extracting(TimelineStep::id)
