@@ -134,8 +134,9 @@ public interface Evaluator {
                 return to.kind().fit(to.kind().parse(text, style), to, isAssignment);
             };
         }
-        if (ofElements(cast).filter(Evaluator::isOfSession).isPresent()) {
-            Evaluator one = of(ofElements(cast).orElseThrow());
+        Optional<Scalar> ofElements = ofElements(cast);
+        if (ofElements.isPresent()) {
+            Evaluator one = of(ofElements.get());
             return (row, context) -> operand.evaluate(row, context) instanceof SqlArray array
                     ? new SqlArray(array.elements().stream()
                             .map(element -> one.evaluate(new Object[] {element}, context))
@@ -166,12 +167,13 @@ public interface Evaluator {
         }
         Kind from = cast.operand().type().kind();
         Kind to = cast.type().kind();
-        return isStyled(from, to)
-                || isLocal(from, to)
-                || ofElements(cast).filter(Evaluator::isOfSession).isPresent();
+        return isStyled(from, to) || isLocal(from, to) || ofElements(cast).isPresent();
     }
 
-    /** What a cast between arrays does to an element, which is the only column of its row. */
+    /**
+     * What a cast between arrays does to an element, the only column of its row; empty unless that
+     * depends on the session.
+     */
     private static Optional<Scalar> ofElements(Scalar.Cast cast) {
         Optional<Kind> to = cast.type().kind().element().filter(kind -> !kind.isNamed());
         return cast.operand()
@@ -179,15 +181,18 @@ public interface Evaluator {
                 .kind()
                 .element()
                 .filter(from -> !from.isNamed() && to.isPresent())
-                .map(from -> new Scalar.Cast(
+                .<Scalar>map(from -> new Scalar.Cast(
                         new Scalar.Column(0, SqlType.of(from), "element"),
-                        SqlType.of(to.orElseThrow()),
-                        cast.isAssignment()));
+                        new SqlType(
+                                to.orElseThrow(),
+                                cast.type().width(),
+                                cast.type().scale()),
+                        cast.isAssignment()))
+                .filter(Evaluator::isOfSession);
     }
 
     /** Whether a conversion is between an instant and what clocks or calendars show. */
     private static boolean isLocal(Kind from, Kind to) {
-
         boolean isBetweenTimes = from.category() == Kind.Category.DATETIME
                 && to.category() == Kind.Category.DATETIME;
         return isBetweenTimes && from.isInstant() != to.isInstant();
