@@ -4,6 +4,7 @@ import io.biplane.junit.instance.TestName;
 import io.biplane.junit.shrink.Part;
 import io.biplane.report.page.StoryText;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,24 +56,29 @@ final class FailureText {
         return broken.isEmpty() ? findings(result, Outcome.UNKNOWN) : broken;
     }
 
-    /** Each check and bound that is broken, with its variant. */
-    static Stream<String> broken(RunResult result) {
-        return result.variants().stream().flatMap(variant -> findings(variant, Outcome.BROKEN));
+    /**
+     * Each bound that is broken, and each such check but the one of that name, with its variant.
+     */
+    static Stream<String> brokenBesides(String name, RunResult result) {
+        return findings(result, Outcome.BROKEN, check -> !check.name().equals(name));
     }
 
     private static String findings(RunResult result, Outcome outcome) {
-        return result.variants().stream()
-                .flatMap(variant -> findings(variant, outcome))
-                .distinct()
-                .collect(Collectors.joining("; "));
+        return findings(result, outcome, any -> true).distinct().collect(Collectors.joining("; "));
     }
 
-    private static Stream<String> findings(VariantResult variant, Outcome outcome) {
+    private static Stream<String> findings(
+            RunResult result, Outcome outcome, Predicate<CheckResult> isTold) {
+        return result.variants().stream().flatMap(variant -> findings(variant, outcome, isTold));
+    }
+
+    private static Stream<String> findings(
+            VariantResult variant, Outcome outcome, Predicate<CheckResult> isTold) {
         String label =
                 variant.variant().label().isEmpty() ? "" : variant.variant().label() + " ";
         return Stream.concat(
                 variant.findings().checks().stream()
-                        .filter(check -> check.outcome() == outcome)
+                        .filter(check -> check.outcome() == outcome && isTold.test(check))
                         .map(check -> label + check.name() + ": " + check.detail()),
                 variant.findings().thresholds().stream()
                         .filter(threshold -> threshold.outcome() == outcome)

@@ -86,19 +86,21 @@ record TrialResult(
                 seed,
                 SwarmRun.Verdict.BROKEN,
                 origin.getClass().getSimpleName() + Place.of(test.type(), origin),
-                thrown.getMessage()
-                        + besides.stream()
-                                .limit(TOLD_MAX)
-                                .map(other -> AND_THEN + told(test, other))
-                                .collect(Collectors.joining()),
+                thrown.getMessage() + told(test, besides),
                 result,
                 Optional.of(thrown),
                 besides);
     }
 
-    private static String told(TestName test, Throwable thrown) {
-        return thrown.getClass().getSimpleName() + Place.of(test.type(), thrown) + ": "
-                + thrown.getMessage();
+    private static String told(TestName test, List<Throwable> besides) {
+        return besides.stream()
+                        .limit(TOLD_MAX)
+                        .map(thrown -> AND_THEN + thrown.getClass().getSimpleName()
+                                + Place.of(test.type(), thrown) + ": " + thrown.getMessage())
+                        .collect(Collectors.joining())
+                + (besides.size() > TOLD_MAX
+                        ? AND_THEN + (besides.size() - TOLD_MAX) + " more"
+                        : "");
     }
 
     /** Of a run that an invariant, or a mistake in the simulator, ended. */
@@ -209,23 +211,22 @@ record TrialResult(
     boolean says(ExpectedToFail bug) {
         List<String> texts = new ArrayList<>(List.of(kind + "\n" + detail.split(AND_THEN, 2)[0]));
         besides.forEach(thrown -> texts.add(thrown.toString()));
-        allThrown()
-                .filter(MultipleFailuresError.class::isInstance)
-                .flatMap(several -> ((MultipleFailuresError) several)
-                        .getFailures().stream()
-                                .map(one ->
-                                        several.getMessage()
-                                                        .strip()
-                                                        .lines()
-                                                        .findFirst()
-                                                        .orElse("") + "\n" + one))
-                .forEach(texts::add);
-        run.ifPresent(result -> FailureText.broken(result)
-                .filter(finding -> !finding.contains(THE_TEST + ": "))
-                .forEach(texts::add));
+        allThrown().flatMap(TrialResult::collected).forEach(texts::add);
+        run.ifPresent(result -> FailureText.brokenBesides(THE_TEST, result).forEach(texts::add));
         return bug.saying().length == 0
                 || texts.stream()
                         .allMatch(text -> Stream.of(bug.saying()).anyMatch(text::contains));
+    }
+
+    /**
+     * Each failure that {@code assertAll} or soft assertions have collected, under their heading.
+     */
+    private static Stream<String> collected(Throwable thrown) {
+        if (!(thrown instanceof MultipleFailuresError several)) {
+            return Stream.empty();
+        }
+        String heading = several.getMessage().strip().lines().findFirst().orElse("");
+        return several.getFailures().stream().map(one -> heading + "\n" + one);
     }
 
     boolean isBroken() {

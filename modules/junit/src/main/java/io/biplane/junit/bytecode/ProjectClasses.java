@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -30,6 +31,7 @@ final class ProjectClasses {
 
     private final String allowed;
     private final Map<String, Optional<ClassCode>> known = new HashMap<>();
+    private boolean hasMetAllowed;
 
     /** @param allowed descriptor of the annotation of what is not to be read */
     ProjectClasses(Class<?> test, String allowed) {
@@ -38,6 +40,11 @@ final class ProjectClasses {
         this.root = Optional.ofNullable(loader.getResource(file))
                 .map(url -> url.toString().replace(file, ""));
         this.allowed = allowed;
+    }
+
+    /** Whether a class that was looked at may have code that was not read. */
+    boolean hasMetAllowed() {
+        return hasMetAllowed;
     }
 
     /** Empty for a class of a library. */
@@ -51,7 +58,10 @@ final class ProjectClasses {
             return Optional.empty();
         }
         try (InputStream in = url.openStream()) {
-            return Optional.of(ClassCode.read(in.readAllBytes(), allowed));
+            byte[] bytes = in.readAllBytes();
+            // A class file spells out the descriptor of each annotation that it has.
+            hasMetAllowed |= new String(bytes, StandardCharsets.ISO_8859_1).contains(allowed);
+            return Optional.of(ClassCode.read(bytes, allowed));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -14,7 +14,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +29,8 @@ public final class TestCode {
     private final ReachedCode code;
     private final List<Reference> references = new ArrayList<>();
 
-    /** Reads the same test again, with another annotation of what is not to be read. */
-    private final Function<Class<? extends Annotation>, TestCode> again;
+    /** Reads the test again where something was left unread; most tests allow nothing. */
+    private final Supplier<TestCode> whole;
 
     /** What no code has. */
     private @interface Nothing {}
@@ -40,13 +40,16 @@ public final class TestCode {
             List<Class<?>> classes,
             List<Class<?>> others,
             Class<? extends Annotation> allowed) {
-        this.again = other -> read(method, classes, others, other);
         Class<?> test = classes.get(classes.size() - 1);
         this.name = test.getSimpleName() + "." + method.getName();
         this.outermost = Type.getInternalName(method.getDeclaringClass().getNestHost());
         this.allowed = allowed;
         this.project = new ProjectClasses(test, Type.getDescriptor(allowed));
         this.code = new ReachedCode(project);
+        this.whole = () -> project.hasMetAllowed()
+                        || classes.stream().anyMatch(type -> type.isAnnotationPresent(allowed))
+                ? read(method, classes, others, Nothing.class)
+                : this;
     }
 
     /**
@@ -76,7 +79,7 @@ public final class TestCode {
 
     /** The same test, of which nothing is left unread. */
     public TestCode withWhatIsAllowed() {
-        return again.apply(Nothing.class);
+        return whole.get();
     }
 
     /** The constant texts that are the last argument of a static method where it is called. */

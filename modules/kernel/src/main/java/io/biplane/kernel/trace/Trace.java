@@ -31,7 +31,7 @@ public final class Trace {
     private final List<TraceListener> changeListeners = new ArrayList<>();
     private final List<TraceListener> deliveryListeners = new ArrayList<>();
     private final List<Measurement.Listener> meters = new ArrayList<>();
-    private final List<Measurement.Listener> bystanders = new ArrayList<>();
+    private final List<Measurement.Listener> rareMeters = new ArrayList<>();
     /**
      * Classes of messages that the delivery listeners want; few, so they are searched one by one.
      */
@@ -113,7 +113,7 @@ public final class Trace {
 
     /** Adds a listener to what processes tell whether or not somebody {@link #isMeasuring}. */
     public void onRareMeasurement(Measurement.Listener listener) {
-        bystanders.add(listener);
+        rareMeters.add(listener);
     }
 
     /** Whether somebody wants measurements. */
@@ -126,8 +126,8 @@ public final class Trace {
         for (int i = 0; i < meters.size(); i++) {
             meters.get(i).onMeasurement(host, measurement);
         }
-        for (int i = 0; i < bystanders.size(); i++) {
-            bystanders.get(i).onMeasurement(host, measurement);
+        for (int i = 0; i < rareMeters.size(); i++) {
+            rareMeters.get(i).onMeasurement(host, measurement);
         }
     }
 

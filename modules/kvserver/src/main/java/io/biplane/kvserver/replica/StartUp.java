@@ -116,7 +116,6 @@ record StartUp(
 
     /** Whether the log does not reach the rows' index, or has another history there. */
     private static boolean isBehind(LogContents log, RangeState state) {
-
         return log.termAt(state.applied().index()) != state.applied().term();
     }
 

@@ -126,7 +126,10 @@ public final class VersionOrder {
                 (known, now) -> isAnother || now.isAtLeast(known) ? now : known);
     }
 
-    /** The active version of a virtual cluster; empty for one that nobody has served. */
+    /**
+     * The active version of a virtual cluster; empty for one that was made meanwhile and never
+     * served.
+     */
     public Optional<ClusterVersion> active(String virtualCluster) {
         return Optional.ofNullable(active.get(virtualCluster));
     }

@@ -143,7 +143,7 @@ final class VariantOutcome {
         markCalms();
         List<ThresholdResult> thresholds = new ThresholdEvaluator(
                         scenario, faults, loads.samples(), recorder::countBetween, span)
-                .evaluate(scenario.expectations().thresholds()).stream()
+                .evaluate(scenario.thresholds()).stream()
                         .map(bound -> interrupted && bound.untilNanos() >= span.untilNanos()
                                 ? bound.cutOff()
                                 : bound)

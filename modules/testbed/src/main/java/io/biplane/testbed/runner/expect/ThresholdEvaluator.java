@@ -6,7 +6,6 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
@@ -25,7 +24,6 @@ public final class ThresholdEvaluator {
     private final Windows windows;
     private final List<Samples> loads;
     private final EventCounts events;
-    private final Variant variant;
 
     private final long endNanos;
 
@@ -49,7 +47,7 @@ public final class ThresholdEvaluator {
         this.windows = new Windows(scenario, faults, span.fromNanos(), span.untilNanos());
         this.loads = List.copyOf(loads);
         this.events = events;
-        this.variant = scenario.variant();
+
         this.endNanos = span.untilNanos();
     }
 
@@ -57,10 +55,6 @@ public final class ThresholdEvaluator {
     public List<ThresholdResult> evaluate(List<Threshold> thresholds) {
         List<ThresholdResult> results = new ArrayList<>();
         for (Threshold threshold : thresholds) {
-            Optional<String> only = threshold.scope().variant();
-            if (only.isPresent() && !variant.has(only.get())) {
-                continue;
-            }
             List<Windows.Named> found = windows.of(threshold.scope().window());
             if (found.isEmpty()) {
                 results.add(new ThresholdResult(
