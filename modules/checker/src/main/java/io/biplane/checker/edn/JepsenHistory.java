@@ -25,9 +25,19 @@ public final class JepsenHistory {
      */
     public static void forEach(Reader source, EventSink sink)
             throws IOException, HistoryFormatException {
+        forEach(source, sink, sink);
+    }
+
+    /**
+     * Hands over each client's event. Does not close the source.
+     *
+     * @param untimed takes the events without {@code :time}, whose position counts as their time
+     */
+    public static void forEach(Reader source, EventSink timed, EventSink untimed)
+            throws IOException, HistoryFormatException {
         EdnParser parser = new EdnParser(new BufferedReader(source, 1 << 16));
         try {
-            forEach(parser, sink);
+            forEach(parser, timed, untimed);
         } catch (CharacterCodingException notText) {
             // The buffer runs ahead of the lines.
             throw new HistoryFormatException(
@@ -40,14 +50,15 @@ public final class JepsenHistory {
         return EdnParser.only(text);
     }
 
-    private static void forEach(EdnParser parser, EventSink sink)
+    private static void forEach(EdnParser parser, EventSink timed, EventSink untimed)
             throws IOException, HistoryFormatException {
         parser.begin();
         long index = 0;
         for (Optional<Object> value = parser.next(); value.isPresent(); value = parser.next()) {
             Optional<Event> event = event(value.get(), index, parser.line());
             if (event.isPresent()) {
-                sink.accept(event.get(), parser.line());
+                boolean isTimed = ((Map<?, ?>) value.get()).get("time") instanceof Long;
+                (isTimed ? timed : untimed).accept(event.get(), parser.line());
                 index++;
             }
         }

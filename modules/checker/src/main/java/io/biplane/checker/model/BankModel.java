@@ -210,7 +210,9 @@ public final class BankModel implements Model<BankModel.Balances> {
         after.set(from, less);
         int to = places.get(transfer.to);
         after.set(to, after.get(to).plus(transfer.amount));
-        return Optional.of(new Balances(places, after));
+        return !less.isKnown && exceedsTotal(after)
+                ? Optional.empty()
+                : Optional.of(new Balances(places, after));
     }
 
     /** What a read shows is known from then on. */
@@ -226,7 +228,25 @@ public final class BankModel implements Model<BankModel.Balances> {
             isNew |= !account.isKnown;
             after.set(place, Account.of(row.getValue()));
         }
+        if (isNew && exceedsTotal(after)) {
+            return Optional.empty();
+        }
         return Optional.of(isNew ? new Balances(places, after) : state);
+    }
+
+    /**
+     * Whether the accounts have more than all together, though those that are not known have the
+     * least that they can. That they have less says nothing: there may be more accounts.
+     */
+    private boolean exceedsTotal(List<Account> accounts) {
+        return !rules.allowsNegative
+                && rules.total
+                        .filter(total -> accounts.stream()
+                                        .map(account -> account.amount.subtract(account.least))
+                                        .reduce(BigInteger.ZERO, BigInteger::add)
+                                        .compareTo(total)
+                                > 0)
+                        .isPresent();
     }
 
     /** Whether a read asks for all accounts. */

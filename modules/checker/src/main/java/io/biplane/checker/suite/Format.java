@@ -37,7 +37,7 @@ public enum Format {
      */
     public List<Operation> read(Reader source, Predicate<Event> isMeant)
             throws IOException, HistoryFormatException {
-        return read(source, isMeant, Optional.empty());
+        return read(source, isMeant, Optional.empty(), false);
     }
 
     /**
@@ -45,9 +45,14 @@ public enum Format {
      *
      * @param isMeant which events belong to the history; the others are left out
      * @param maxOffsetNanos how far any two clocks may differ; empty if the order of lines counts
+     * @param needsTimes whether an event that is meant and has no time is an error: its position,
+     *     taken for nanoseconds, would make all seem quick and at once
      */
     public List<Operation> read(
-            Reader source, Predicate<Event> isMeant, Optional<Long> maxOffsetNanos)
+            Reader source,
+            Predicate<Event> isMeant,
+            Optional<Long> maxOffsetNanos,
+            boolean needsTimes)
             throws IOException, HistoryFormatException {
         Pairing pairing = new Pairing(maxOffsetNanos);
         EventSink sink = (event, line) -> {
@@ -55,9 +60,15 @@ public enum Format {
                 pairing.accept(event, line);
             }
         };
+        EventSink refusing = (event, line) -> {
+            if (isMeant.test(event)) {
+                throw new HistoryFormatException(
+                        line, ":time is missing, and the check goes by the events' times");
+            }
+        };
         switch (this) {
             case JSONL -> new HistoryReader().forEach(source, sink);
-            case EDN -> JepsenHistory.forEach(source, sink);
+            case EDN -> JepsenHistory.forEach(source, sink, needsTimes ? refusing : sink);
         }
         return pairing.operations();
     }

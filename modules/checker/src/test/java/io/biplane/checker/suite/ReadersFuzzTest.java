@@ -157,7 +157,7 @@ class ReadersFuzzTest {
             throws IOException, HistoryFormatException {
         Reader reader = new InputStreamReader(
                 new ByteArrayInputStream(bytes), StandardCharsets.UTF_8.newDecoder());
-        return format.read(reader, event -> true, Optional.of(5L));
+        return format.read(reader, event -> true, Optional.of(5L), false);
     }
 
     private static boolean judged(List<Operation> operations) {
@@ -252,7 +252,8 @@ class ReadersFuzzTest {
 
     private static Optional<String> read(String text, long maxOffsetNanos) throws IOException {
         try {
-            Format.JSONL.read(new StringReader(text), event -> true, Optional.of(maxOffsetNanos));
+            Format.JSONL.read(
+                    new StringReader(text), event -> true, Optional.of(maxOffsetNanos), true);
             return Optional.empty();
         } catch (HistoryFormatException refused) {
             return Optional.of(refused.getMessage());

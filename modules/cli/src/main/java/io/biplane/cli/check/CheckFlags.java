@@ -198,7 +198,7 @@ public final class CheckFlags {
 
     /** Whether durations are bounded, of which the order of events says nothing. */
     boolean needsTimes() {
-        return longestGap.isPresent() || !budgets.isEmpty();
+        return longestGap.isPresent() || !budgets.isEmpty() || maxOffset.isPresent();
     }
 
     /** Whether verdicts are printed as JSON. */

@@ -3,7 +3,6 @@ package io.biplane.cli.check;
 import io.biplane.checker.history.Event;
 import io.biplane.checker.history.HistoryFormatException;
 import io.biplane.checker.history.Operation;
-import io.biplane.checker.suite.Format;
 import io.biplane.scenario.language.schema.Suggestion;
 
 import java.io.IOException;
@@ -62,10 +61,9 @@ public final class HistoryInput {
         // A decoder of its own says what is no text instead of replacing it.
         try (Reader reader = new InputStreamReader(bytes, StandardCharsets.UTF_8.newDecoder())) {
             Seen seen = new Seen(selection);
-            List<Operation> history =
-                    flags.format(source).read(reader, seen, flags.maxOffsetNanos());
-            seen.check(
-                    flags.needsTimes() && flags.format(source) == Format.EDN && !history.isEmpty());
+            List<Operation> history = flags.format(source)
+                    .read(reader, seen, flags.maxOffsetNanos(), flags.needsTimes());
+            seen.check();
             return history;
         }
     }
@@ -75,7 +73,6 @@ public final class HistoryInput {
         private final Selection selection;
         private final Set<String> names = new TreeSet<>();
         private final Set<String> loads = new TreeSet<>();
-        private boolean hasTimes;
 
         Seen(Selection selection) {
             this.selection = selection;
@@ -89,11 +86,11 @@ public final class HistoryInput {
             if (selection.load().isPresent()) {
                 loads.add(event.context().load());
             }
-            hasTimes |= event.atNanos() != event.index();
+
             return selection.has(event);
         }
 
-        void check(boolean needsTimes) {
+        void check() {
             selection.load().ifPresent(load -> require("--load", load, loads));
             // Of several kinds of operations a history may lack one; one that is nearly there is
             // misspelt.
@@ -104,11 +101,6 @@ public final class HistoryInput {
             selection.names().stream()
                     .filter(name -> hasNone || !Suggestion.hint(name, others).isEmpty())
                     .forEach(name -> require("--only", name, names));
-            if (needsTimes && !hasTimes) {
-                throw new BadFlag(
-                        "--budget and --longest-gap need the events' :time, and the history"
-                                + " has their order alone");
-            }
         }
 
         private static void require(String flag, String name, Set<String> seen) {
