@@ -144,7 +144,10 @@ final class Search {
         plan.knownBug().ifPresent(bug -> {
             throw failure("none of " + results.size() + " seeds shows what is expected to fail: "
                     + bug.value()
-                    + "; take @ExpectedToFail off if that is mended, else give it more seeds");
+                    + "; take @ExpectedToFail off if that is mended, else "
+                    + (plan.range().isPinned()
+                            ? "take @Seed off, to look for another seed"
+                            : "give it more seeds"));
         });
         List<String> never = claims.neverTrue();
         if (!never.isEmpty()) {

@@ -145,7 +145,9 @@ class SecondFailuresTest {
                 Arguments.of(Afterwards.class, "and then: IllegalStateException"),
                 Arguments.of(InALaterVariant.class, "nodes=4: other"),
                 Arguments.of(Pinned.class, "seeds it rained"),
-                Arguments.of(PinnedAndMended.class, "take @ExpectedToFail off"),
+                Arguments.of(
+                        PinnedAndMended.class,
+                        "take @ExpectedToFail off if that is mended, else take @Seed off"),
                 Arguments.of(Allowed.class, "seeds it got late"),
                 Arguments.of(BoundLeftOut.class, "there was something to judge 'kv.p99"));
     }
