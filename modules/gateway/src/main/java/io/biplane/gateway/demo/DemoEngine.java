@@ -129,6 +129,7 @@ public final class DemoEngine implements LiveEngine {
                 request.statements().forEach(statement -> prompt.perform(session, statement));
             }
         }
+        prompt.rethrow();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Reads lines from a person and prints what the session's console answers. The caller waits for
@@ -34,6 +35,8 @@ final class Prompt implements LiveSession.Listener {
 
     private final Terminal terminal;
     private final State state = new State();
+    /** What has stopped the simulation. */
+    private final AtomicReference<Throwable> stoppedBy = new AtomicReference<>();
 
     /** Shared between threads; guarded by itself. */
     private static final class State {
@@ -74,6 +77,7 @@ final class Prompt implements LiveSession.Listener {
 
     @Override
     public void failed(Throwable failure) {
+        stoppedBy.set(failure);
         trouble("the simulation has stopped: " + failure.getMessage());
         synchronized (state) {
             state.isOver = true;
@@ -82,6 +86,17 @@ final class Prompt implements LiveSession.Listener {
     }
 
     // ------------------------------------------------------------------ the person's thread
+
+    /**
+     * Throws if the simulation has stopped over a failure: the command must not end as if all were
+     * well.
+     */
+    void rethrow() {
+        Throwable failure = stoppedBy.get();
+        if (failure != null) {
+            throw new IllegalStateException("the simulation has stopped", failure);
+        }
+    }
 
     /** Types a line and waits for its answer, however long that takes. */
     void perform(LiveSession session, String line) {

@@ -56,6 +56,10 @@ final class Logins {
         this.isSecure = isSecure;
     }
 
+    boolean isSecure() {
+        return isSecure;
+    }
+
     /** Value of the cookie for somebody whom a virtual cluster knows; empty for others. */
     Optional<String> logIn(String user, String password, ClusterStatus status) {
         Map<Long, String> credentials = new TreeMap<>();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 
 /**
  * Answers requests at one node's HTTP port.
@@ -46,6 +47,10 @@ final class Routes implements HttpHandler {
 
     private static final String LOGIN = "/login";
 
+    /** Names that no stranger can have lead here. */
+    private static final Pattern OWN_HOST =
+            Pattern.compile("(|localhost|[\\d.]+|\\[.*])(:\\d+)?", Pattern.CASE_INSENSITIVE);
+
     /** What the console's page asks for besides. */
     private static final Map<String, String> PARTS =
             Map.of("/console.css", "text/css", "/console.js", "text/javascript");
@@ -53,8 +58,14 @@ final class Routes implements HttpHandler {
     private final String node;
     private final WebConsole.Source source;
 
-    /** @param node whose port it is */
-    Routes(String node, WebConsole.Source source) {
+    private final boolean isPrivate;
+
+    /**
+     * @param node whose port it is
+     * @param isLoopback whether it listens on this machine alone
+     */
+    Routes(String node, WebConsole.Source source, boolean isLoopback) {
+        this.isPrivate = isLoopback && !source.logins().isSecure();
         this.node = node;
         this.source = source;
     }
@@ -66,7 +77,11 @@ final class Routes implements HttpHandler {
             reply.header("Cache-Control", "no-store");
             reply.header("Content-Security-Policy", "default-src 'self'");
             Request request = Request.of(exchange);
-            if (request.path().equals("/api/v1/console")) {
+            if (isForeign(request)) {
+                reply.text(
+                        403,
+                        "without logins this port answers to localhost and to addresses alone");
+            } else if (request.path().equals("/api/v1/console")) {
                 type(request, exchange, reply);
             } else if (request.path().equals(LOGIN) && request.isPost()) {
                 logIn(Request.form(exchange), reply);
@@ -76,6 +91,16 @@ final class Routes implements HttpHandler {
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * Whether a page of another site may be asking, whose name leads to this machine (DNS
+     * rebinding). Where people log in it has no cookie; health and metrics are everybody's.
+     */
+    private boolean isForeign(Request request) {
+        return isPrivate
+                && request.path().startsWith("/api/")
+                && !OWN_HOST.matcher(request.header("Host")).matches();
     }
 
     /** What everybody may ask for. */
@@ -206,7 +231,11 @@ final class Routes implements HttpHandler {
         } else if (visitor(request).filter(Visitor::isOperator).isEmpty()) {
             reply.text(403, "the prompt is for administrators of system");
         } else {
-            byte[] line = exchange.getRequestBody().readNBytes(LINE_BYTES_MAX);
+            byte[] line = exchange.getRequestBody().readNBytes(LINE_BYTES_MAX + 1);
+            if (line.length > LINE_BYTES_MAX) {
+                reply.text(413, "a line has " + LINE_BYTES_MAX + " bytes at most; nothing was run");
+                return;
+            }
             long number = source.type(new String(line, StandardCharsets.UTF_8).strip());
             reply.json(202, Json.of("line", String.valueOf(number)));
         }

@@ -191,7 +191,7 @@ public final class WebConsole implements AutoCloseable {
                     node,
                     WebPort.open(
                             new InetSocketAddress(host, port(node)),
-                            new Routes(node, source),
+                            new Routes(node, source, host.isLoopbackAddress()),
                             requests,
                             new WrongPort(node, sqlPort.applyAsInt(node))));
         } catch (IOException taken) {

@@ -116,6 +116,12 @@ class WebConsoleTest {
             checkUsers(cookie);
             type("SELECT 'looked' || ' on'", cookie);
             checkIsolated(cookie);
+            assertThat(client.send(
+                                    line("SELECT 1" + " ".repeat(1 << 16) + "+ 1", cookie),
+                                    BodyHandlers.ofString())
+                            .statusCode())
+                    .as("a line is not cut")
+                    .isEqualTo(413);
             type("\\fault kill n2", cookie);
             assertThat(event(events(cookie), "looked on")).contains("\"kind\":\"console\"");
             awaitMetric("sql_select_count{tenant=\"demoapp\"} 1\n");
@@ -158,6 +164,33 @@ class WebConsoleTest {
             browser.getOutputStream().write(new byte[] {0x16, 3, 1});
             assertThat(new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .contains("This port speaks HTTP without TLS.");
+        }
+    }
+
+    @Test
+    void when_nobodyLogsIn_then_aPageOfAnotherSiteIsNotAnswered() throws Exception {
+        InetAddress host = InetAddress.getByName("127.0.0.1");
+        port = Ports.freeBlock(host, 15_100, 3);
+        Endpoints endpoints = new Endpoints(
+                Ports.free(host, 13_100, 3),
+                Optional::empty,
+                Optional.empty(),
+                Optional.of(new Endpoints.Web(port, false)));
+        try (LiveSession session =
+                new LiveSession(Sessions.plan(1), endpoints, folder.resolve("s"), new Silent())) {
+            assertThat(answerAs("localhost", host)).startsWith("HTTP/1.1 200");
+            assertThat(answerAs("127.0.0.1", host)).startsWith("HTTP/1.1 200");
+            assertThat(answerAs("localhost.example", host)).startsWith("HTTP/1.1 403");
+        }
+    }
+
+    private String answerAs(String name, InetAddress host) throws Exception {
+        try (Socket page = new Socket(host, port)) {
+            page.setSoTimeout(60_000);
+            String asked = "GET /api/v1/cluster HTTP/1.1\r\nHost: " + name + ":" + port
+                    + "\r\nConnection: close\r\n\r\n";
+            page.getOutputStream().write(asked.getBytes(StandardCharsets.US_ASCII));
+            return new String(page.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
