@@ -28,4 +28,7 @@ public interface ControlPlane {
     default Promise<Boolean> tellOfTables(boolean hasReplaced) {
         return Promise.ready(true);
     }
+
+    /** Throws 42501 if the session may not change tables. By default it may. */
+    default void checkSchemaChange() {}
 }

@@ -22,6 +22,13 @@ public record SqlError(
         public static final Subject NONE = new Subject("", "", "");
     }
 
+    /**
+     * A statement was prepared, and its rows would now have other columns than its client expects.
+     */
+    public static final SqlError RESULT_TYPE_CHANGED = of(
+                    SqlState.FEATURE_NOT_SUPPORTED, "cached plan must not change result type")
+            .hint("Prepare the statement again.");
+
     public SqlError {
         Invariant.check(position >= 0, "negative position " + position);
     }

@@ -66,7 +66,9 @@ public record CopyStatement(
 
         CopyStatement statement() {
             if (word().equals("(")) {
+                int begin = next;
                 String query = inParentheses();
+                requireRows(begin + 1, next - 1);
                 expect("to");
                 return new CopyStatement(false, "", "", query, ending("stdout"));
             }
@@ -83,6 +85,23 @@ public record CopyStatement(
             String query = "SELECT " + (columns.isEmpty() ? "*" : columns) + " FROM " + table;
             return new CopyStatement(
                     isFrom, table, columns, query, ending(isFrom ? "stdin" : "stdout"));
+        }
+
+        /** Only what gives rows is run; whatever else would take effect before anybody noticed. */
+        private void requireRows(int from, int to) {
+            List<String> words = tokens.subList(from, to).stream()
+                    .map(token -> token.getText().toLowerCase(Locale.ROOT))
+                    .toList();
+            if (List.of("insert", "upsert", "update", "delete").contains(words.get(0))) {
+                if (!words.contains("returning")) {
+                    throw new SqlException(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "COPY query must have a RETURNING clause");
+                }
+            } else if (!List.of("select", "with", "values", "table", "show", "(")
+                    .contains(words.get(0))) {
+                throw SqlParser.syntaxError(tokens.get(from));
+            }
         }
 
         private String between(int from, int to) {

@@ -33,6 +33,8 @@ final class PlanSource {
      * @param declared types of its first placeholders
      * @param settings by which constants are read
      * @param described the columns that its client was told of when it was prepared; else none
+     * @param sent the types that it was told of for the placeholders, and sends values of; else
+     *     none
      */
     record Request(
             Statement.Plannable statement,
@@ -40,10 +42,19 @@ final class PlanSource {
             int placeholderCount,
             List<SqlType> declared,
             TextSettings settings,
-            List<ResultColumn> described) {
+            List<ResultColumn> described,
+            List<SqlType> sent) {
         Request {
             // Constants of other sessions may mean something else.
             sql = settings.equals(TextSettings.DEFAULT) ? sql : settings + " " + sql;
+        }
+
+        /** The same with all placeholders declared as their values come. */
+        Request asSent() {
+            List<SqlType> kinds =
+                    sent.stream().map(type -> SqlType.of(type.kind())).toList();
+            return new Request(
+                    statement, sql, placeholderCount, kinds, settings, described, List.of());
         }
     }
 
@@ -77,6 +88,28 @@ final class PlanSource {
      *     shared
      */
     Promise<CompiledPlan> plan(
+            Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
+        Promise<CompiledPlan> planned = inferring(request, changedCatalog, work);
+        if (request.sent().isEmpty()) {
+            return planned;
+        }
+        // A table may have been made anew, and a date is no timestamp though both are numbers.
+        return planned.flatMap(
+                compiled -> haveSameKinds(request.sent(), compiled.plan().parameterTypes())
+                        ? Promise.ready(compiled)
+                        : inferring(request.asSent(), changedCatalog, work));
+    }
+
+    private static boolean haveSameKinds(List<SqlType> some, List<SqlType> others) {
+        boolean isSame = some.size() == others.size();
+        for (int i = 0; isSame && i < some.size(); i++) {
+            isSame = some.get(i).kind().equals(others.get(i).kind());
+        }
+        return isSame;
+    }
+
+    /** The plan, with the types of undeclared placeholders as the catalog has them now. */
+    private Promise<CompiledPlan> inferring(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         if (changedCatalog.isPresent()) {
             return Promise.ready(make(request, changedCatalog.get(), work));
@@ -155,6 +188,7 @@ final class PlanSource {
                     statement.types().size(),
                     statement.types(),
                     request.settings(),
+                    List.of(),
                     List.of());
             CompiledPlan plan = make(open, catalog, new WorkCounters());
             if (GenericPlan.isForAll(plan.plan(), made.plan(), statement.values(request.sql()))) {
@@ -197,11 +231,7 @@ final class PlanSource {
                             .equals(planned.get(i).type().kind());
         }
         if (!isSame) {
-            throw SqlError.of(
-                            SqlState.FEATURE_NOT_SUPPORTED,
-                            "cached plan must not change result type")
-                    .hint("Prepare the statement again.")
-                    .toException();
+            throw SqlError.RESULT_TYPE_CHANGED.toException();
         }
     }
 }

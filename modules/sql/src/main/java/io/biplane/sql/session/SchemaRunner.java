@@ -66,6 +66,7 @@ final class SchemaRunner {
                     SqlState.READ_ONLY_TRANSACTION,
                     "cannot execute a schema change in a read-only transaction");
         }
+        controlPlane.checkSchemaChange();
         if (open.isEmpty()) {
             return attempt(statement, 0, work);
         }

@@ -62,6 +62,9 @@ public final class SqlSession {
     SqlSession(TenantSql server, String user, SessionPorts ports) {
         this.server = server;
         this.variables = new SessionVariables(server.tenant(), user);
+        server.environment().roles().stream()
+                .filter(role -> role.name().equals(user))
+                .forEach(role -> variables.userIsAdmin(role.isAdmin()));
         this.bounds =
                 new StatementBounds(server.memory(), server.limits().batchRows(), ports.yielding());
         this.settings = new SettingStatements(variables, transaction);
@@ -99,6 +102,10 @@ public final class SqlSession {
     public Promise<StatementResult> prepare(String name, String sql, List<SqlType> declared) {
         WorkCounters work = new WorkCounters();
         return start(work, () -> {
+            if (name.isEmpty()) {
+                // Also if this one fails: what follows must not run the one before.
+                prepared.remove(name);
+            }
             PreparedStatements.Prepared statement = new PreparedStatements.Prepared(
                     sql, parse(sql, work), List.copyOf(declared), StatementDescription.EMPTY);
             checkUsable(statement);

@@ -98,7 +98,8 @@ final class StatementRunner {
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
                         ? List.of()
-                        : prepared.description().columns());
+                        : prepared.description().columns(),
+                prepared.description().parameterTypes());
     }
 
     private Promise<StatementResult> explain(

@@ -271,6 +271,11 @@ public final class SessionVariables {
         }
     }
 
+    /** What {@code is_superuser} says; before the session's first statement. */
+    public void userIsAdmin(boolean isAdmin) {
+        values.put("is_superuser", isAdmin ? "on" : "off");
+    }
+
     /** What {@code transaction_read_only} says until the next call. */
     public void transactionIsReadOnly(boolean isReadOnly) {
         String value = isReadOnly ? "on" : "off";

@@ -1,6 +1,12 @@
 package io.biplane.sqlserver.connect;
 
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
+
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How clients prove who they are, by the setting
@@ -10,7 +16,23 @@ import java.util.List;
  * not told apart: there is one database, and clients have no addresses.
  */
 public final class AuthenticationRules {
+    /** The rules of a virtual cluster. */
+    public static final Setting<String> SETTING = Setting.text(
+            "server.host_based_authentication.configuration", SettingScope.APPLICATION);
+
     private static final int CELLS_MIN = 4;
+
+    private static final List<String> TYPES = List.of("local", "host", "hostssl", "hostnossl");
+
+    /** There are no certificates of clients: all but the first two ask for the password. */
+    private static final List<String> METHODS = List.of(
+            "trust",
+            "reject",
+            "password",
+            "scram-sha-256",
+            "cert",
+            "cert-password",
+            "cert-scram-sha-256");
 
     private AuthenticationRules() {}
 
@@ -30,12 +52,11 @@ public final class AuthenticationRules {
      * @param isLocal whether the client came over a unix socket, which rules call {@code local}
      */
     public static Method of(String configuration, String user, boolean isLocal) {
-        for (String line : configuration.split("[\\n;]")) {
-            String[] cells = line.replaceFirst("#.*", "").strip().split("\\s+");
-            boolean isRule = cells.length >= CELLS_MIN && cells[0].equals("local") == isLocal;
-            List<String> users = isRule ? List.of(cells[2].split(",")) : List.of();
+        for (List<String> cells : rules(configuration).toList()) {
+            boolean isRule = cells.size() >= CELLS_MIN && cells.get(0).equals("local") == isLocal;
+            List<String> users = isRule ? List.of(cells.get(2).split(",")) : List.of();
             if (users.contains("all") || users.contains(user)) {
-                return switch (cells[cells.length - 1]) {
+                return switch (cells.get(cells.size() - 1)) {
                     case "trust" -> Method.TRUST;
                     case "reject" -> Method.REJECT;
                     default -> Method.PASSWORD;
@@ -43,5 +64,25 @@ public final class AuthenticationRules {
             }
         }
         return Method.AS_STORED;
+    }
+
+    /** What is wrong with the first line that is no rule; it would keep nobody out. */
+    public static Optional<String> refusal(String configuration) {
+        return rules(configuration)
+                .filter(cells -> cells.size() < CELLS_MIN
+                        || !TYPES.contains(cells.get(0))
+                        || !METHODS.contains(cells.get(cells.size() - 1)))
+                .findFirst()
+                .map(cells -> "\"" + String.join(" ", cells) + "\" is no rule: write a type ("
+                        + String.join(", ", TYPES) + "), database, user, address and a method ("
+                        + String.join(", ", METHODS) + ")");
+    }
+
+    /** The cells of each line that has some, without the options of its method. */
+    private static Stream<List<String>> rules(String configuration) {
+        return Arrays.stream(configuration.split("[\\n;]"))
+                .map(line -> line.replaceFirst("#.*", "").strip())
+                .filter(line -> !line.isEmpty())
+                .map(line -> List.of(line.replaceFirst("\\s\\S*=.*", "").strip().split("\\s+")));
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.connect;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
@@ -85,9 +86,14 @@ public final class ConnectProtocol {
             String virtualCluster, String user, boolean isLocal, ActorRef<ConnectReply> replyTo)
             implements ToServer {}
 
-    /** Answer to {@link Identify}: the text of a verifier, or nothing if none is asked for. */
+    /**
+     * Answer to {@link Identify}.
+     *
+     * @param tenant whose user it is; a name, and the default target, may come to mean another
+     * @param verifier its text, or nothing if none is asked for
+     */
     @TraceName("connect.identified")
-    public record Identified(String verifier) implements ConnectReply {
+    public record Identified(TenantId tenant, String verifier) implements ConnectReply {
         /** Without the verifier, which is not for logs. */
         @Override
         public String toString() {
@@ -95,9 +101,14 @@ public final class ConnectProtocol {
         }
     }
 
-    /** Opens a session for a client whose proof its connection, on the same node, has seen. */
+    /**
+     * Opens a session for a client whose proof its connection, on the same node, has seen.
+     *
+     * @param isLocal whether the client came over a unix socket
+     * @param proven what it was asked; refused with 28P01 if it would be asked something else now
+     */
     @TraceName("connect.admit")
-    public record Admit(Connect connect) implements ToServer {
+    public record Admit(Connect connect, boolean isLocal, Identified proven) implements ToServer {
         @Override
         public String virtualCluster() {
             return connect.virtualCluster();

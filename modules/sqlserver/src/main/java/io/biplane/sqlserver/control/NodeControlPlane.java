@@ -47,6 +47,12 @@ public final class NodeControlPlane
         return request.flatMap(context.coordinator()::ask).map(refusal -> true);
     }
 
+    @Override
+    public void checkSchemaChange() {
+        SettingRules.checkSchemaChange(
+                context.server().tenant().isSystem(), context.server().settings());
+    }
+
     /** Read after the change: who renews its lease later reads the change with it. */
     private Promise<CoordinatorPort.Request> leases() {
         return Transactions.run(

@@ -10,6 +10,7 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sqlserver.connect.AuthenticationRules;
 
 import java.util.Optional;
 
@@ -34,6 +35,23 @@ public final class SettingRules {
                 && !setting.name().equals(SettingNames.VERSION);
     }
 
+    /** Refuses a change of tables in the system virtual cluster, if that is restricted. */
+    static void checkSchemaChange(boolean isSystem, SettingsSnapshot settings) {
+        if (isSystem && RESTRICTS_SYSTEM.in(settings)) {
+            throw blocked("DDL", "running");
+        }
+    }
+
+    private static SqlException blocked(String what, String trying) {
+        return SqlError.of(
+                        SqlState.INSUFFICIENT_PRIVILEGE,
+                        "blocked " + what + " from the system interface")
+                .hint("Access blocked via " + RESTRICTS_SYSTEM
+                        + " to prevent likely user errors. Try " + trying
+                        + " it from a virtual cluster instead.")
+                .toException();
+    }
+
     /** The setting, as far as the virtual cluster may know of it. */
     public static SettingDefinition visible(String name, boolean isSystem) {
         Optional<SettingDefinition> found = SettingsRegistry.instance().find(name);
@@ -52,13 +70,7 @@ public final class SettingRules {
         if (isSystem) {
             SettingDefinition setting = found.orElseThrow(() -> unknown(name));
             if (RESTRICTS_SYSTEM.in(settings) && isForApplications(setting)) {
-                throw SqlError.of(
-                                SqlState.INSUFFICIENT_PRIVILEGE,
-                                "blocked setting " + setting.name() + " from the system interface")
-                        .hint("Access blocked via " + RESTRICTS_SYSTEM
-                                + " to prevent likely user errors. Try setting it from a virtual"
-                                + " cluster instead.")
-                        .toException();
+                throw blocked("setting " + setting.name(), "setting");
             }
             return setting;
         }
@@ -115,6 +127,11 @@ public final class SettingRules {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,
                     "cannot set " + setting.name() + " to a negative duration: " + value);
+        }
+        if (setting.name().equals(AuthenticationRules.SETTING.name())) {
+            AuthenticationRules.refusal(value).ifPresent(why -> {
+                throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, why);
+            });
         }
         return value;
     }

@@ -54,12 +54,33 @@ public final class UserDirectory {
         roles.computeIfAbsent(UserRecord.ROOT, name -> new TreeSet<>()).add(UserRecord.ADMIN);
         TreeMap<String, UserRecord> directory = new TreeMap<>();
         directory.put(
-                UserRecord.ADMIN, new UserRecord(UserRecord.ADMIN, UserRecord.NO_LOGIN, List.of()));
+                UserRecord.ADMIN,
+                new UserRecord(
+                        UserRecord.ADMIN,
+                        UserRecord.NO_LOGIN,
+                        List.copyOf(roles.getOrDefault(UserRecord.ADMIN, new TreeSet<>())),
+                        closure(roles, UserRecord.ADMIN)));
         for (ScanPage.Pair row : users) {
             String name = SystemTables.userOf(tenant, row.key());
             List<String> memberOf = List.copyOf(roles.getOrDefault(name, new TreeSet<>()));
-            directory.put(name, new UserRecord(name, RowCodec.decodeOne(row.value()), memberOf));
+            directory.put(
+                    name,
+                    new UserRecord(
+                            name, RowCodec.decodeOne(row.value()), memberOf, closure(roles, name)));
         }
         return directory;
+    }
+
+    /** All roles that a member belongs to, directly or through others. */
+    private static List<String> closure(TreeMap<String, TreeSet<String>> granted, String member) {
+        List<String> found = new ArrayList<>(List.of(member));
+        for (int i = 0; i < found.size(); i++) {
+            for (String role : granted.getOrDefault(found.get(i), new TreeSet<>())) {
+                if (!found.contains(role)) {
+                    found.add(role);
+                }
+            }
+        }
+        return found.subList(1, found.size());
     }
 }

@@ -234,6 +234,13 @@ final class UserStatements {
                             role.text() + " cannot be a member of itself",
                             member.position());
                 }
+                if (change.isGrant() && users.get(role.text()).roles().contains(member.text())) {
+                    throw new SqlException(
+                            SqlState.INVALID_GRANT_OPERATION,
+                            "making " + member.text() + " a member of " + role.text()
+                                    + " would create a cycle",
+                            member.position());
+                }
                 if (change.isGrant()) {
                     rows.put(
                             SystemTables.roleMember(tenant, role.text(), member.text()),

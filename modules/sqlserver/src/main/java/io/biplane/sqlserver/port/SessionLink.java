@@ -27,6 +27,9 @@ final class SessionLink implements NodePort, SessionPort {
     private final PortConnection.Setup setup;
     private final ActorRef<ConnectProtocol.ConnectReply> connects;
     private final ActorRef<SessionProtocol.Event> events;
+    /** What the client was asked to prove. */
+    private final Promise<ConnectProtocol.Identified> identified = Promise.pending();
+
     /** Waits for the SQL server. */
     private Optional<Promise<ConnectProtocol.ConnectReply>> connecting = Optional.empty();
     /** Waits for the session. */
@@ -81,6 +84,7 @@ final class SessionLink implements NodePort, SessionPort {
                         setup.client().isLocal(),
                         connects))
                 .map(answer -> {
+                    identified.complete((ConnectProtocol.Identified) answer);
                     String verifier = ((ConnectProtocol.Identified) answer).verifier();
                     long workNanos = setup.port().costs().login().scramNanos();
                     setup.port().services().charge(verifier.isEmpty() ? 0 : workNanos);
@@ -91,8 +95,11 @@ final class SessionLink implements NodePort, SessionPort {
     @Override
     public Promise<SessionPort> open(LoginRequest request) {
         String client = "pg-" + setup.key().processId();
-        return ask(new ConnectProtocol.Admit(new ConnectProtocol.Connect(
-                        request.virtualCluster(), request.user(), "", client, connects, events)))
+        ConnectProtocol.Connect connect = new ConnectProtocol.Connect(
+                request.virtualCluster(), request.user(), "", client, connects, events);
+        return identified
+                .flatMap(proven ->
+                        ask(new ConnectProtocol.Admit(connect, setup.client().isLocal(), proven)))
                 .map(answer -> this);
     }
 

@@ -6,9 +6,11 @@ import java.util.List;
  * A user or role of a virtual cluster.
  *
  * @param credential what proves it: the text of a verifier, or one of the words below
- * @param memberOf roles it belongs to, by name
+ * @param memberOf roles that it was granted, by name
+ * @param roles these, and all that they belong to in turn
  */
-public record UserRecord(String name, String credential, List<String> memberOf) {
+public record UserRecord(
+        String name, String credential, List<String> memberOf, List<String> roles) {
     /** Nothing has to be proven: {@code root}, until it has a password. */
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
@@ -24,6 +26,12 @@ public record UserRecord(String name, String credential, List<String> memberOf) 
 
     public UserRecord {
         memberOf = List.copyOf(memberOf);
+        roles = List.copyOf(roles);
+    }
+
+    /** One whose roles belong to no others. */
+    public UserRecord(String name, String credential, List<String> memberOf) {
+        this(name, credential, memberOf, memberOf);
     }
 
     public boolean canLogin() {
@@ -49,7 +57,7 @@ public record UserRecord(String name, String credential, List<String> memberOf) 
     }
 
     public boolean isAdmin() {
-        return name.equals(ROOT) || name.equals(ADMIN) || memberOf.contains(ADMIN);
+        return name.equals(ROOT) || name.equals(ADMIN) || roles.contains(ADMIN);
     }
 
     /** Without what proves it, which is not for logs. */

@@ -20,9 +20,12 @@ import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The clients of a tenant server: proves who they are, opens their sessions and knows those that
@@ -38,9 +41,6 @@ final class ClientSessions {
 
     private static final Setting<Boolean> CACHES_USERS =
             Setting.bool("server.authentication_cache.enabled", SettingScope.APPLICATION);
-
-    private static final Setting<String> AUTHENTICATION = Setting.text(
-            "server.host_based_authentication.configuration", SettingScope.APPLICATION);
 
     private final ActorContext<TenantServerProtocol.Command> context;
     private final TenantServerSetup setup;
@@ -116,27 +116,60 @@ final class ClientSessions {
                 }
             });
         } else if (request instanceof ConnectProtocol.Identify identify) {
-            whilePending(request, UserDirectory.refresh(state, kv))
-                    .onComplete(read -> identify(identify, read));
+            withUsers(
+                    identify,
+                    users -> identify.replyTo()
+                            .tell(asked(users, identify.user(), identify.isLocal())));
         } else if (request instanceof ConnectProtocol.Admit admit) {
-            open(admit.connect());
+            admitProven(admit);
         } else {
             throw InvariantViolation.noCase(request);
         }
     }
 
-    private void identify(
-            ConnectProtocol.Identify identify, Promise.Outcome<TreeMap<String, UserRecord>> read) {
-        if (read instanceof Promise.Failure<TreeMap<String, UserRecord>> failure) {
-            refuse(identify, failure.error().code(), failure.error().message());
+    /** Goes on with the users as they are now; refuses if they cannot be read. */
+    private void withUsers(
+            ConnectProtocol.ToServer request, Consumer<Map<String, UserRecord>> next) {
+        whilePending(request, UserDirectory.refresh(state, kv)).onComplete(read -> {
+            if (read instanceof Promise.Failure<TreeMap<String, UserRecord>> failure) {
+                refuse(request, failure.error().code(), failure.error().message());
+            } else {
+                next.accept(((Promise.Success<TreeMap<String, UserRecord>>) read).value());
+            }
+        });
+    }
+
+    /**
+     * A client may take its time over its proof. Meanwhile its user may have gone, and the name
+     * that it asked for may lead to another virtual cluster.
+     */
+    private void admitProven(ConnectProtocol.Admit admit) {
+        Predicate<Map<String, UserRecord>> holds = users ->
+                asked(users, admit.connect().user(), admit.isLocal()).equals(admit.proven());
+        if (holds.test(state.users().directory())) {
+            open(admit.connect());
             return;
         }
-        TreeMap<String, UserRecord> users =
-                ((Promise.Success<TreeMap<String, UserRecord>>) read).value();
-        UserRecord user = users.get(identify.user());
+        // A server that has started since may not know its users yet.
+        withUsers(admit, users -> {
+            if (holds.test(users)) {
+                open(admit.connect());
+            } else {
+                refuseUnproven(admit.connect());
+            }
+        });
+    }
+
+    private static void refuseUnproven(ConnectProtocol.Connect connect) {
+        refuse(connect, "28P01", "password authentication failed for user " + connect.user());
+    }
+
+    private ConnectProtocol.Identified asked(
+            Map<String, UserRecord> users, String name, boolean isLocal) {
+        UserRecord user = users.get(name);
         String credential = user == null ? UserRecord.NO_PASSWORD : user.credential();
         AuthenticationRules.Method method = AuthenticationRules.of(
-                AUTHENTICATION.in(state.settings()), identify.user(), identify.isLocal());
+                AuthenticationRules.SETTING.in(state.settings()), name, isLocal);
         boolean isTrusted = user != null
                 && user.canLogin()
                 && (method == AuthenticationRules.Method.TRUST
@@ -144,8 +177,8 @@ final class ClientSessions {
                                 && credential.equals(UserRecord.TRUSTED));
         boolean isProvable = method != AuthenticationRules.Method.REJECT
                 && ScramVerifier.parse(credential).isPresent();
-        String asked = isTrusted ? "" : isProvable ? credential : nobody(identify.user());
-        identify.replyTo().tell(new ConnectProtocol.Identified(asked));
+        String asked = isTrusted ? "" : isProvable ? credential : nobody(name);
+        return new ConnectProtocol.Identified(state.tenant(), asked);
     }
 
     /**
@@ -174,7 +207,7 @@ final class ClientSessions {
                                 .filter(known -> known.matches(connect.password()))
                                 .isPresent());
         if (!isProven) {
-            refuse(connect, "28P01", "password authentication failed for user " + connect.user());
+            refuseUnproven(connect);
             return;
         }
         if (!connect.password().isEmpty()) {

@@ -168,6 +168,10 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public void guard(Key key, long version) {
         checkOpen();
+        if (!guards.containsKey(key) && isWritten(key, version)) {
+            // It is this transaction's own, whatever that does with it later.
+            return;
+        }
         // Earlier statements have written by theirs, unless the new version is this transaction's
         // own.
         guards.merge(key, version, writes.covers(key) ? Math::max : Math::min);

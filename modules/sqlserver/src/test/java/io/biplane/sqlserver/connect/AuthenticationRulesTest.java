@@ -13,8 +13,9 @@ class AuthenticationRulesTest {
         "'# who has left; host all ada all reject', REJECT",
         "'host all bob all trust # a guest; host all ada all reject', REJECT",
         "'# host all ada all trust', AS_STORED",
+        "'host all ada all reject map=none', REJECT",
     })
-    void comments_change_nothing(String rules, AuthenticationRules.Method method) {
+    void comments_and_options_change_nothing(String rules, AuthenticationRules.Method method) {
         assertThat(AuthenticationRules.of(rules, "ada", false)).isEqualTo(method);
     }
 }

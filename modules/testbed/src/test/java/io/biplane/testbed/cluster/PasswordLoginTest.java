@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
@@ -65,6 +66,13 @@ class PasswordLoginTest {
     /** What the server says in the end; checks its signature on the way. */
     private static String logIn(String virtualCluster, String user, String password)
             throws GeneralSecurityException {
+        return logIn(virtualCluster, user, password, () -> {});
+    }
+
+    /** @param meanwhile happens before the client sends its proof */
+    private static String logIn(
+            String virtualCluster, String user, String password, Runnable meanwhile)
+            throws GeneralSecurityException {
         PortClient.Connection connection = outside.connect("n2");
         String asked = say(
                 connection,
@@ -95,6 +103,7 @@ class PasswordLoginTest {
         for (int i = 0; i < proof.length; i++) {
             proof[i] ^= signature[i];
         }
+        meanwhile.run();
         int before = connection.heard.size();
         String end = say(
                 connection, sasl(withoutProof + ",p=" + Base64.getEncoder().encodeToString(proof)));
@@ -139,5 +148,19 @@ class PasswordLoginTest {
         assertThat(logIn("main", "lin", "first")).contains("C=28P01");
         test.sql("main", "ALTER USER lin LOGIN");
         assertThat(logIn("main", "lin", "first")).isEqualTo("ReadyForQuery I");
+    }
+
+    @Test
+    void a_proof_opens_no_session_in_the_virtual_cluster_that_has_become_the_default()
+            throws Exception {
+        String target = "SET CLUSTER SETTING server.controller.default_target_cluster = ";
+        Consumer<String> aim = name -> {
+            test.rows("system", target + "'" + name + "'");
+            test.runFor(3);
+        };
+        aim.accept("main");
+        assertThat(logIn("", "ada", "analytical")).isEqualTo("ReadyForQuery I");
+
+        assertThat(logIn("", "ada", "analytical", () -> aim.accept("system"))).contains("C=28P01");
     }
 }

@@ -329,7 +329,12 @@ class SettingEffectsTest {
                     .isEqualTo("42501 blocked setting sql.defaults.distsql from the system"
                             + " interface");
             test.rows("main", set);
+            String create = "CREATE TABLE t (k INT8 PRIMARY KEY)";
+            assertThat(test.error("system", create))
+                    .isEqualTo("42501 blocked DDL from the system interface");
+            test.rows("main", create);
             test.rows("system", "RESET CLUSTER SETTING sql.restrict_system_interface.enabled");
+            test.rows("system", create);
             test.rows("system", set);
         }
     }

@@ -4,6 +4,8 @@ import static io.biplane.sql.types.Conversion.Context.ASSIGNMENT;
 import static io.biplane.sql.types.Conversion.Context.IMPLICIT;
 
 import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
@@ -18,8 +20,10 @@ import java.util.regex.Pattern;
 public final class TimeKind extends Kind.OfLong {
     public static final TimeKind TIME = new TimeKind();
 
-    private static final Pattern FORM =
-            Pattern.compile("(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{1,9}))?)?");
+    /** A zone behind the time is allowed and left out. */
+    private static final Pattern FORM = Pattern.compile(
+            "(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{1,9}))?)?(?: ?(?:Z|[+-]\\d{1,2}(?::?\\d{2}){0,2}))?");
+
     private static final int PRECISION = 6;
 
     private TimeKind() {
@@ -50,6 +54,15 @@ public final class TimeKind extends Kind.OfLong {
     @Override
     public String format(Object value) {
         return Clock.format((Long) value);
+    }
+
+    @Override
+    public Object fromBinary(byte[] bytes) {
+        long micros = (Long) super.fromBinary(bytes);
+        if (micros < 0 || micros > Interval.DAY_MICROS) {
+            throw new SqlException(SqlState.DATETIME_OVERFLOW, "time out of range");
+        }
+        return micros;
     }
 
     /** All six digits of a second are kept; no other precision can be asked for. */

@@ -124,6 +124,12 @@ public final class ServerStream {
         field('t', what.subject().table());
         field('c', what.subject().column());
         field('n', what.subject().constraint());
+        // By the name of PostgreSQL's routine pgjdbc knows that preparing again will help.
+        field(
+                'R',
+                what.message().equals(SqlError.RESULT_TYPE_CHANGED.message())
+                        ? "RevalidateCachedQuery"
+                        : "");
         u8(0).end();
     }
 
