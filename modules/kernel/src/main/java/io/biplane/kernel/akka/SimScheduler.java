@@ -23,6 +23,9 @@ import java.util.concurrent.ThreadFactory;
  * fire when that host is gone.
  */
 public final class SimScheduler extends AbstractScheduler {
+    /** Over a century: beyond any run, and no sum with it overflows. */
+    private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 2;
+
     private final LoopProcess process;
 
     /** Called by Akka; the process is the one that boots on this thread. */
@@ -80,7 +83,7 @@ public final class SimScheduler extends AbstractScheduler {
         Timer timer = new Timer(owner, repeat, runnable, executor);
         if (owner.isAlive()) {
             long from = owner.taskNowNanos();
-            timer.dueAtNanos = from + Math.max(0, delayNanos);
+            timer.dueAtNanos = from + Math.max(0, Math.min(delayNanos, DELAY_NANOS_MAX));
             process.loop().at(timer.dueAtNanos, timer);
         }
         return timer;
@@ -99,7 +102,7 @@ public final class SimScheduler extends AbstractScheduler {
 
         Timer(LoopProcess owner, Repeat repeat, Runnable runnable, ExecutionContext executor) {
             this.owner = owner;
-            this.periodNanos = repeat.periodNanos();
+            this.periodNanos = Math.min(repeat.periodNanos(), DELAY_NANOS_MAX);
             this.catchesUp = repeat.catchesUp();
             this.runnable = periodNanos > 0 ? () -> runOrEnd(runnable) : runnable;
             this.executor = executor;

@@ -37,13 +37,17 @@ public final class StalledActors {
 
     /** Whether the mailbox's actor is stalled; then the mailbox is scheduled when it goes on. */
     public boolean holds(Mailbox mailbox) {
-        if (paths.isEmpty() || !(mailbox.messageQueue() instanceof SimMessageQueue queue)) {
+        if (paths.isEmpty() || mailbox.actor() == null) {
             return false;
         }
-        if (!paths.contains(queue.actorPath())) {
+        // An actor may have chosen a mailbox that is not the simulation's, such as a bounded one.
+        String path = mailbox.messageQueue() instanceof SimMessageQueue queue
+                ? queue.actorPath()
+                : mailbox.actor().self().path().toStringWithoutAddress();
+        if (!paths.contains(path)) {
             return false;
         }
-        waiting.put(queue.actorPath(), mailbox);
+        waiting.put(path, mailbox);
         return true;
     }
 

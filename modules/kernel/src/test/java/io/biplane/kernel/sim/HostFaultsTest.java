@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.base.random.Latency;
@@ -96,6 +97,22 @@ class HostFaultsTest {
         assertThat(heard)
                 .containsExactly(
                         "parent a at 15", "parent b at 60", "child a at 90", "child b at 90");
+    }
+
+    @Test
+    void when_aStalledActorHasABoundedMailbox_then_itsMessagesWaitAllTheSame() {
+        List<Long> heard = new ArrayList<>();
+        host.boot(services -> Behaviors.<String>setup(context -> {
+            var child = context.spawn(
+                    Actors.onText(text -> heard.add(services.monotonicNanos() / MS)),
+                    "child",
+                    MailboxSelector.bounded(10));
+            return Actors.onText(child::tell);
+        }));
+        begin(new HostFault.StalledActor("/user/child"), 10, 50);
+        simulation.at(15 * MS, () -> Actors.tell(host, "a"));
+        simulation.runUntil(200 * MS);
+        assertThat(heard).containsExactly(50L);
     }
 
     @Test

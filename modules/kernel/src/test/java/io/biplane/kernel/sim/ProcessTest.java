@@ -142,6 +142,17 @@ class ProcessTest {
         assertThat(simulation.nextAtNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
+    @Test
+    void when_aTimerIsSetForEver_then_itDoesNotFire() {
+        simulation.runUntil(MS);
+        n1.boot(services -> Behaviors.<String>withTimers(timers -> {
+            timers.startSingleTimer("never", Duration.ofNanos(Long.MAX_VALUE));
+            return Actors.onText(seen::add);
+        }));
+        simulation.runUntil(1_000 * MS);
+        assertThat(seen).isEmpty();
+    }
+
     record Question(String text, ActorRef<String> replyTo) {}
 
     private Behavior<Object> asker(ActorRef<Question> target) {
