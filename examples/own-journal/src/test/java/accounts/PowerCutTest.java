@@ -21,9 +21,8 @@ import java.util.List;
 /** The power goes twice while a customer pays in. */
 class PowerCutTest {
     /** The application's own, with plugins on the simulated machine's disk. */
-    private static final Config CONFIG = PersistencePlugins.simulated("bank")
-            .withFallback(ConfigFactory.parseResources("application.conf"))
-            .resolve();
+    private static final Config CONFIG = PersistencePlugins.simulated(
+            "bank", ConfigFactory.parseResources("application.conf"));
 
     private final Simulation simulation;
     private final SimClock clock;

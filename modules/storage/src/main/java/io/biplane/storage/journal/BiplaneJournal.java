@@ -9,6 +9,7 @@ import akka.persistence.AtomicWrite;
 import akka.persistence.JournalProtocol;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
+import akka.persistence.journal.Tagged;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 
 import com.typesafe.config.Config;
@@ -200,11 +201,14 @@ public final class BiplaneJournal extends AsyncWriteJournal {
         if (event.metadata().isDefined()) {
             throw new NotSerializableException("event metadata is not supported");
         }
+        // Tags are for queries, of which there are none; a replay gives what they were put on.
+        Object payload =
+                event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
         return new StoredEvent(
                 event.sequenceNr(),
                 event.writerUuid(),
                 event.manifest(),
-                serializer.write(event.payload()));
+                serializer.write(payload));
     }
 
     private <T> Future<T> whenDurable(T result) {

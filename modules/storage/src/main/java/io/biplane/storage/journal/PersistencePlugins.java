@@ -8,6 +8,7 @@ import io.biplane.storage.chronicle.ChronicleSizing;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,6 +24,8 @@ public final class PersistencePlugins {
     public static final String SIMULATED_DISK = "simulated-disk";
     /** Form in files. */
     public static final String FILES = "files";
+
+    private static final String OWN_JOURNAL = "biplane.persistence.journal.";
 
     private PersistencePlugins() {}
 
@@ -68,6 +71,31 @@ public final class PersistencePlugins {
         snapshots.put("form", SIMULATED_DISK);
         snapshots.put("volume", snapshotVolume(node));
         return overlay(node, journal, snapshots);
+    }
+
+    /**
+     * An application's configuration with its plugins on the simulated disk, resolved. It keeps
+     * what decides how the application behaves: event adapters, {@code only-one-snapshot}, and the
+     * stash of its event-sourced actors.
+     *
+     * @param node names the plugin instances and their volumes
+     * @param application as it is in production, with the plugins {@code biplane.persistence.*}
+     */
+    public static Config simulated(String node, Config application) {
+        Config own = application
+                .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                .resolve();
+        Config kept = own.withOnlyPath("akka.persistence.typed");
+        for (String key : List.of("event-adapters", "event-adapter-bindings")) {
+            if (own.hasPath(OWN_JOURNAL + key)) {
+                kept = kept.withValue(journalId(node) + "." + key, own.getValue(OWN_JOURNAL + key));
+            }
+        }
+        return kept.withValue(
+                        snapshotsId(node) + ".only-one-snapshot",
+                        own.getValue("biplane.persistence.snapshot-store.only-one-snapshot"))
+                .withFallback(simulated(node))
+                .withFallback(application.resolveWith(own));
     }
 
     /**

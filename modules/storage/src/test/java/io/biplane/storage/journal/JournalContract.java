@@ -7,6 +7,7 @@ import akka.persistence.DeleteMessagesSuccess;
 import akka.persistence.JournalProtocol;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
+import akka.persistence.journal.Tagged;
 
 import io.biplane.storage.plugin.Plugins;
 import io.biplane.storage.plugin.TextEvent;
@@ -20,6 +21,7 @@ import scala.jdk.javaapi.CollectionConverters;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -285,5 +287,14 @@ abstract class JournalContract<W extends Plugins> {
         assertThat(back.manifest()).isEqualTo("v2");
         assertThat(back.writerUuid()).isEqualTo("writer-9");
         assertThat(back.deleted()).isFalse();
+    }
+
+    @Test
+    void when_anEventIsTagged_then_itComesBackWithoutItsTags() {
+        PersistentRepr event = event("p", 1, "x");
+        write(AtomicWrite.apply(
+                event.withPayload(new Tagged(event.payload(), Collections.singleton("t")))));
+        world.restart();
+        assertThat(replay("p", 1, ALL, ALL)).containsExactly("1=x", "highest 1");
     }
 }

@@ -1,0 +1,35 @@
+package io.biplane.storage.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+
+import org.junit.jupiter.api.Test;
+
+/** What a simulation keeps of an application's configuration. */
+class PersistencePluginsTest {
+    @Test
+    void when_anApplicationIsSimulated_then_itsAdaptersAndItsStashStay() {
+        Config simulated = PersistencePlugins.simulated("a", ConfigFactory.parseString("""
+                akka.persistence.journal.plugin = "biplane.persistence.journal"
+                biplane.persistence.journal.event-adapters.up = "shop.Upcaster"
+                biplane.persistence.journal.event-adapter-bindings { "shop.Event" = up }
+                biplane.persistence.snapshot-store.only-one-snapshot = on
+                shop.patience = ${akka.actor.creation-timeout}
+                """));
+        Config journal =
+                simulated.getConfig(simulated.getString("akka.persistence.journal.plugin"));
+        Config snapshots =
+                simulated.getConfig(simulated.getString("akka.persistence.snapshot-store.plugin"));
+
+        assertThat(journal.getString("volume")).isEqualTo(PersistencePlugins.journalVolume("a"));
+        assertThat(journal.getString("event-adapters.up")).isEqualTo("shop.Upcaster");
+        assertThat(journal.getString("event-adapter-bindings.\"shop.Event\"")).isEqualTo("up");
+        assertThat(snapshots.getBoolean("only-one-snapshot")).isTrue();
+        assertThat(simulated.getInt("akka.persistence.typed.stash-capacity"))
+                .as("Akka's own")
+                .isEqualTo(4096);
+        assertThat(simulated.getString("shop.patience")).isEqualTo("20s");
+    }
+}
