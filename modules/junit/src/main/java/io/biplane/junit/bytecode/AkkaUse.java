@@ -17,6 +17,14 @@ final class AkkaUse {
                     + "|pattern/BackoffOpts\\.on(Failure|Stop)|stream/RestartSettings\\.create)"
                     + "\\(.*Duration;D.*");
 
+    /** Operators of streams that look at {@code System.nanoTime}; others go by timers alone. */
+    private static final Pattern TIMED_STREAM = Pattern.compile(
+            "akka/stream/(java|scala)dsl/\\w+\\.(throttle|idleTimeout|keepAlive|backpressureTimeout|delay|delayWith)\\(.*");
+
+    /** Asks whose future runs its callbacks without a packet, on whichever host. */
+    private static final Pattern SCALA_ASK =
+            Pattern.compile("akka/pattern/Patterns\\.ask\\w*\\(.*\\)Lscala/concurrent/Future;");
+
     private AkkaUse() {}
 
     /**
@@ -25,9 +33,19 @@ final class AkkaUse {
      * @param all that the test reaches
      */
     static Optional<String> remedy(Reference call, List<Reference> all) {
-        if (call.owner().startsWith("akka/")
-                && WITH_JITTER.matcher(call.owner() + "." + call.method()).matches()
-                && !call.isAfterZero()) {
+        if (!call.owner().startsWith("akka/")) {
+            return Optional.empty();
+        }
+        String called = call.owner() + "." + call.method();
+        if (TIMED_STREAM.matcher(called).matches()) {
+            return Optional.of(
+                    "it reads the real clock; pace and time out by Source.tick or an actor's timers");
+        }
+        if (SCALA_ASK.matcher(called).matches()) {
+            return Optional.of(
+                    "its reply would skip the simulated network; take the one with a Duration");
+        }
+        if (WITH_JITTER.matcher(called).matches() && !call.isAfterZero()) {
             return Optional.of("its jitter is real chance; write 0.0 for the random factor");
         }
         if (!call.owner().startsWith(TYPED)) {
