@@ -56,10 +56,10 @@ final class FlagValues {
             Tree tree, KeyPath path, Tree value, SourcePosition position, ReadContext context) {
         for (String key : tree.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of())) {
             KeyPath compared = KeyPath.parse(key);
-            if (!compared.meets(path) || value instanceof Tree.Broken) {
-                continue;
-            }
-            if (!(value instanceof Tree.Scalar && path.covers(compared, tree))) {
+            boolean isLost = compared.meets(path)
+                    ? !(value instanceof Tree.Scalar && path.covers(compared, tree))
+                    : reaches(path, value, compared);
+            if (isLost && !(value instanceof Tree.Broken)) {
                 context.report(
                         position,
                         Problem.Kind.MEANING,
@@ -67,6 +67,23 @@ final class FlagValues {
                         "give it one plain value, by that path");
             }
         }
+    }
+
+    /** Whether a mapping that is set at {@code path} says something at a place below it. */
+    private static boolean reaches(KeyPath path, Tree value, KeyPath below) {
+        int depth = path.keys().size();
+        if (below.keys().size() <= depth
+                || !new KeyPath(below.keys().subList(0, depth)).meets(path)) {
+            return false;
+        }
+        List<Tree> places = List.of(value);
+        for (String key : below.keys().subList(depth, below.keys().size())) {
+            places = places.stream()
+                    .flatMap(place -> (key.equals("*") ? place.keys() : List.of(key))
+                            .stream().flatMap(name -> place.at(name).stream()))
+                    .toList();
+        }
+        return !places.isEmpty();
     }
 
     /**

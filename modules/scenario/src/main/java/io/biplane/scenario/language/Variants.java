@@ -80,7 +80,9 @@ final class Variants {
         List<Compared> compared = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             Tree.Scalar key = entries.get(i).key();
-            if (paths.indexOf(paths.get(i)) < i) {
+            KeyPath path = paths.get(i);
+            if (paths.subList(0, i).stream()
+                    .anyMatch(earlier -> path.meets(earlier) && path.covers(earlier, file))) {
                 report(key, "'" + key.text() + "' is compared twice", context);
                 continue;
             }

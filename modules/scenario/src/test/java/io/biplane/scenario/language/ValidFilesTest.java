@@ -124,6 +124,10 @@ final class ValidFilesTest {
                 .hasMessageContaining("'load.*.rate' is compared");
         assertThatThrownBy(() -> file(nodes, "timeline.k.pause", "[n2, n3]"))
                 .hasMessageContaining("'timeline.k.pause' is compared");
+        assertThatThrownBy(() -> file(rates, "load.kv", "{workload: kv, rate: 7/s}"))
+                .hasMessageContaining("'load.*.rate' is compared");
+        assertThat(file(rates, "load.kv", "{workload: kv, clients: 7}").scenarios(1))
+                .hasSize(2);
         List<Scenario> left =
                 file("compare: {nodes: [3, 5]}", "clusters.east.nodes", "4").scenarios(1);
         assertThat(left).extracting(one -> one.variant().label()).containsExactly("nodes=4");

@@ -166,13 +166,15 @@ final class ExpectBinder {
      */
     private boolean isOfKeyWithOneValue(String label) {
         String name = label.substring(0, Math.max(0, label.indexOf('=')));
-        return variants.stream()
-                        .flatMap(one -> one.choices().stream())
-                        .filter(choice -> choice.name().equals(name))
-                        .map(Variant.Choice::value)
-                        .distinct()
-                        .count()
-                == 1;
+        boolean isOfOneKey = !label.matches(".*,.*=.*");
+        return isOfOneKey
+                && variants.stream()
+                                .flatMap(one -> one.choices().stream())
+                                .filter(choice -> choice.name().equals(name))
+                                .map(Variant.Choice::value)
+                                .distinct()
+                                .count()
+                        == 1;
     }
 
     private void checkVariant(String label, SourcePosition position) {
