@@ -184,11 +184,12 @@ public final class Violations {
         if (bound.threshold().metric() instanceof Metric.OfLoad metric) {
             return worst(metric, bound).map(worst -> ends(words, List.of(worst)));
         }
-        String kind = bound.threshold().metric() instanceof Metric.OfEvents events
-                ? events.stateChange()
-                : "";
+        if (!(bound.threshold().metric() instanceof Metric.OfEvents events)) {
+            // No one event has made a step long.
+            return Optional.empty();
+        }
         return log.changes().stream()
-                .filter(change -> change.change().kind().startsWith(kind)
+                .filter(change -> change.change().kind().equals(events.stateChange())
                         && change.atNanos() >= bound.fromNanos()
                         && change.atNanos() < bound.untilNanos())
                 .reduce((earlier, later) -> later)
@@ -213,9 +214,12 @@ public final class Violations {
                         .orElse(true))
                 .filter(each -> each.fromNanos() >= at && each.fromNanos() < bound.untilNanos())
                 .toList();
-        Optional<Ended> exact =
-                due.stream().filter(each -> each.fromNanos() == at).findFirst();
-        return exact.or(() -> due.stream()
-                .max(Comparator.comparingLong(each -> each.operation().sample().responseNanos())));
+        Comparator<Ended> slower =
+                Comparator.comparingLong(each -> each.operation().sample().responseNanos());
+        // The clients of a closed load all begin at one instant.
+        return due.stream()
+                .filter(each -> each.fromNanos() == at)
+                .max(slower)
+                .or(() -> due.stream().max(slower));
     }
 }

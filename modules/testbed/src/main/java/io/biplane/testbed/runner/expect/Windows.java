@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Course;
@@ -16,6 +17,9 @@ import java.util.List;
 final class Windows {
     private final Scenario scenario;
     private final List<FaultWindow> faults;
+    /** Without marks, which name an instant and end no stretch that does not name them. */
+    private final List<FaultWindow> acts;
+
     private final long warmupNanos;
     private final long endNanos;
 
@@ -27,6 +31,9 @@ final class Windows {
     Windows(Scenario scenario, List<FaultWindow> faults, long warmupNanos, long endNanos) {
         this.scenario = scenario;
         this.faults = List.copyOf(faults);
+        this.acts = faults.stream()
+                .filter(fault -> !fault.action().verb().equals(MarkVerb.FACTS.word()))
+                .toList();
         this.warmupNanos = warmupNanos;
         this.endNanos = endNanos;
     }
@@ -69,7 +76,7 @@ final class Windows {
 
     /** From the end of the warm-up until the first step fired; empty when that fired earlier. */
     Samples.Window before() {
-        long first = faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
+        long first = acts.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
         return new Samples.Window(Math.min(warmupNanos, first), first);
     }
 
@@ -124,7 +131,7 @@ final class Windows {
      */
     private long nextAfter(FaultWindow fault) {
         long end = endOf(fault);
-        return faults.stream()
+        return acts.stream()
                 .filter(next -> next.fromNanos() > end
                         || next.fromNanos() == end
                                 && end > fault.fromNanos()
@@ -141,6 +148,6 @@ final class Windows {
     }
 
     private long lastEnd() {
-        return faults.stream().mapToLong(this::endOf).max().orElse(0);
+        return acts.stream().mapToLong(this::endOf).max().orElse(0);
     }
 }
