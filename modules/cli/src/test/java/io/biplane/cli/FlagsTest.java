@@ -249,8 +249,16 @@ class FlagsTest {
 
         assertThat(replay.out())
                 .contains("    1.0s ", "fault drain n3", "stopped at 1.200000s, event ")
-                .doesNotContain("    2.0s ", "PASSED");
+                .doesNotContain("    2.0s ", "PASSED", "behind its horizon");
         assertThat(folder.resolve("store")).doesNotExist();
+    }
+
+    @Test
+    void when_aReplayIsToEndBehindTheHorizon_then_itSaysThatItDidNot() throws Exception {
+        Session replay = session();
+        replay.run("replay", small().toString(), "--until", "1h");
+
+        assertThat(replay.out()).contains("--until stops no run behind its horizon");
     }
 
     @Test

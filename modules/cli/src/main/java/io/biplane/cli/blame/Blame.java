@@ -94,7 +94,7 @@ record Blame(
         if (isBound()) {
             return "there is no way back from the beginning: it fails "
                     + (first.count() < first.total() ? "nearly " : "")
-                    + "whatever is drawn; what that takes is found by biplane shrink";
+                    + "whatever is drawn from 0 s on, with the cluster, loads and conditions that its seed has drawn; what that takes is found by biplane shrink";
         }
         if (isDecidedLater()) {
             return "as far as these futures show, nothing until the horizon decides it, but what"

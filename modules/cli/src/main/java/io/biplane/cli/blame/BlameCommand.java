@@ -19,6 +19,7 @@ import io.biplane.report.console.Style;
 import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.ShellWord;
 
 import picocli.CommandLine.Command;
@@ -115,8 +116,8 @@ public final class BlameCommand implements Callable<Integer> {
             Path picture = picture(failing);
             String buildId = BuildId.running();
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
-            Blaming.Found found =
-                    new Blaming(environment, judge).run(failing, named(failing), variant, means);
+            Blaming.Found found = new Blaming(environment, judge)
+                    .run(failing, failed -> named(failing, failed), variant, means);
             Files.writeString(picture, draw(found.blame()), StandardCharsets.UTF_8);
             print(found.blame(), picture);
             return (environment.interruption().isRequested()
@@ -131,11 +132,15 @@ public final class BlameCommand implements Callable<Integer> {
     }
 
     /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
-    private String named(Failing failing) {
+    private String named(Failing failing, Variant failed) {
         List<String> words = new ArrayList<>(List.of(ShellWord.of(target)));
         if (!Files.isDirectory(target)) {
             words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
             words.addAll(scenarioFlags.again());
+            failed.choices().stream()
+                    .map(choice -> "--set " + ShellWord.of(choice.path() + "=" + choice.value()))
+                    .filter(flag -> !words.contains(flag))
+                    .forEach(words::add);
         }
         return String.join(" ", words);
     }

@@ -9,6 +9,7 @@ import io.biplane.cli.shrink.Judge;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.Moment;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /** Looks for a failed run's point of no return, and says how it goes. */
@@ -57,7 +59,8 @@ final class Blaming {
      * @param named what names the run behind {@code biplane replay}
      * @throws CommandFailure when there is no failure, or no time to try a single future
      */
-    Found run(Failing failing, String named, Optional<String> variant, Means means)
+    Found run(
+            Failing failing, Function<Variant, String> named, Optional<String> variant, Means means)
             throws InvalidScenario, IOException {
         long startedAt = environment.nanos().getAsLong();
         say("looking for the failure of " + failing.file().file() + " with seed "
@@ -110,7 +113,7 @@ final class Blaming {
                         others,
                         bisection.turn(),
                         around,
-                        replay(named, bisection.turn()),
+                        replay(named.apply(baseline.scenario().variant()), bisection.turn()),
                         written.file().isEmpty()),
                 !over.getAsBoolean());
     }

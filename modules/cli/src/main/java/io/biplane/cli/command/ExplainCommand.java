@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -116,10 +115,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (followed.filter(each -> each.subject() == Follow.Subject.OP).isPresent()) {
             HistoryLine.check(folder, number(followed.get()), "--follow");
         }
-        List<Told> all = new ArrayList<>();
-        for (int variant = 0; variant < run.count(); variant++) {
-            all.add(run.tell(variant, followed));
-        }
+        List<Told> all = run.tell(followed);
         if (format.isJson()) {
             environment.out().print(JsonText.of(json -> {
                 json.writeStartArray();

@@ -1,6 +1,7 @@
 package io.biplane.cli.diff;
 
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.trace.Hashes;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
@@ -78,8 +79,14 @@ final class Course implements RunObserver {
     private void read(TraceEvent event, Simulation simulation) {
         recent.add(new Seen(count, simulation.eventCount(), event));
         int place = (int) (count % Meeting.STRETCH);
-        digests[place] = simulation.trace().digest()
-                + (likeness == Likeness.CONTENT ? content(event).hashCode() : 0);
+        // The digest of another scenario may differ before any event does, by how its machines are
+        // made.
+        digests[place] = likeness == Likeness.CONTENT
+                ? Hashes.fold(
+                        event.atNanos(),
+                        Hashes.text(
+                                event.host() + " " + TraceLine.word(event) + " " + content(event)))
+                : simulation.trace().digest();
         count++;
         if (place == Meeting.STRETCH - 1 && meeting.isTogether()) {
             meeting.compare(digests.clone(), count - Meeting.STRETCH);
@@ -115,8 +122,8 @@ final class Course implements RunObserver {
         return recent;
     }
 
-    /** The run's zero; the first instant of all when its cluster did not get ready. */
-    long zeroNanos() {
-        return zeroNanos.orElse(0L);
+    /** The run's zero; empty when it has not got there. */
+    Optional<Long> zeroNanos() {
+        return zeroNanos;
     }
 }

@@ -86,7 +86,8 @@ public final class DiffCommand implements Callable<Integer> {
                     + " scenario file what is to be changed: biplane diff FILE --set PATH=VALUE");
         }
         Path other = second.orElse(first);
-        if (Files.isDirectory(other)) {
+        // The seed is for whichever of the two is a file.
+        if (Files.isDirectory(other) && (Files.isDirectory(first) || !flags.isEmpty())) {
             scenarioFlags.refuseFor(other);
         }
         Side one = Files.isDirectory(first)

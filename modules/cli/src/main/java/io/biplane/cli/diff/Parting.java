@@ -24,7 +24,7 @@ record Parting(String label, long sameCount, List<Event> before, Branch first, B
     /**
      * An event.
      *
-     * @param atNanos since the run's zero; negative while its cluster was set up
+     * @param atNanos since the first run's zero; negative while its cluster was set up
      */
     record Event(long atNanos, long number, TraceEvent event) {
         String line() {
@@ -54,18 +54,17 @@ record Parting(String label, long sameCount, List<Event> before, Branch first, B
      * @param ending why it ended early; empty when it did not
      */
     record Read(String name, Course course, Optional<String> digest, String ending) {
-        private Event event(Seen seen) {
-            return new Event(
-                    seen.event().atNanos() - course.zeroNanos(), seen.step(), seen.event());
+        private static Event event(Seen seen, long zeroNanos) {
+            return new Event(seen.event().atNanos() - zeroNanos, seen.step(), seen.event());
         }
 
-        private List<Event> between(long from, long until) {
+        private List<Event> between(long from, long until, long zeroNanos) {
             return course.recent().between(from, until).stream()
-                    .map(this::event)
+                    .map(seen -> event(seen, zeroNanos))
                     .toList();
         }
 
-        private Branch branch(long partedAt, Read other) {
+        private Branch branch(long partedAt, Read other, long zeroNanos) {
             List<Seen> events = course.recent().between(partedAt, partedAt + 1 + AFTER);
             if (events.isEmpty()) {
                 return new Branch(name, List.of(), List.of(), Optional.empty(), ending);
@@ -74,11 +73,11 @@ record Parting(String label, long sameCount, List<Event> before, Branch first, B
             String likeness = likeness(first.event());
             return new Branch(
                     name,
-                    events.stream().map(this::event).toList(),
+                    events.stream().map(seen -> event(seen, zeroNanos)).toList(),
                     course.recent().causesOf(first, CAUSES_MAX).stream()
-                            .map(this::event)
+                            .map(seen -> event(seen, zeroNanos))
                             .toList(),
-                    other.between(partedAt, Long.MAX_VALUE).stream()
+                    other.between(partedAt, Long.MAX_VALUE, zeroNanos).stream()
                             .filter(event -> likeness(event.event()).equals(likeness))
                             .findFirst(),
                     ending);
@@ -94,12 +93,14 @@ record Parting(String label, long sameCount, List<Event> before, Branch first, B
     }
 
     static Parting of(String label, long partedAt, Read first, Read second) {
+        // Runs that part while they are set up have different zeros; their times need one scale.
+        long zeroNanos = first.course.zeroNanos().or(second.course::zeroNanos).orElse(0L);
         return new Parting(
                 label,
                 partedAt,
-                first.between(partedAt - BEFORE, partedAt),
-                first.branch(partedAt, second),
-                second.branch(partedAt, first));
+                first.between(partedAt - BEFORE, partedAt, zeroNanos),
+                first.branch(partedAt, second, zeroNanos),
+                second.branch(partedAt, first, zeroNanos));
     }
 
     /**

@@ -14,6 +14,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
@@ -87,7 +88,7 @@ public final class PicturedRun {
     }
 
     /** Variants that it has begun. */
-    public int count() {
+    private int count() {
         return recorded.map(line -> line.digests().size())
                 .orElse(header.scenarios().size());
     }
@@ -96,9 +97,10 @@ public final class PicturedRun {
      * Tells of a variant, and writes its picture into the run's folder.
      *
      * @param follow whom to follow; empty: what led to the violation
-     * @throws CommandFailure when the run cannot be made again, or has nobody of that name
+     * @throws CommandFailure when the run cannot be made again
      */
-    public Told tell(int variant, Optional<Follow> follow) throws IOException {
+    private Told tell(int variant, Optional<Follow> follow)
+            throws IOException, Questions.NothingToFollow {
         Scenario scenario = header.scenarios().get(variant);
         CauseLog log = new CauseLog();
         Optional<VariantResult> result = Optional.empty();
@@ -111,7 +113,7 @@ public final class PicturedRun {
             check(variant, run);
             result = Optional.of(run.variants().get(0));
             cone = follow.isPresent()
-                    ? Optional.of(followed(log, follow.get()))
+                    ? Optional.of(new Questions(log).of(follow.get()))
                     : new Violations(log).of(scenario, run.variants().get(0));
         } catch (RunCrashed crash) {
             if (ReplayDiverged.in(crash).isPresent()) {
@@ -119,7 +121,7 @@ public final class PicturedRun {
             }
             cone = Optional.of(
                     follow.isPresent()
-                            ? followed(log, follow.get())
+                            ? new Questions(log).of(follow.get())
                             : new Violations(log).of(crash));
             Optional<RunResult> soFar = crash.result(header.only(scenario));
             soFar.ifPresent(run -> check(variant, run));
@@ -133,7 +135,7 @@ public final class PicturedRun {
                 Optional.empty(),
                 Optional.empty());
         if (cone.isEmpty()) {
-            return told;
+            return told.after(result.map(PicturedRun::broken).orElse(List.of()));
         }
         say("and once more, for the messages that the picture shows");
         SpaceTime picture = second(scenario, cone.get().reader());
@@ -174,17 +176,53 @@ public final class PicturedRun {
         return words;
     }
 
+    /** What is broken, for a run of which no picture says it. */
+    private static List<String> broken(VariantResult result) {
+        return Stream.concat(
+                        result.findings().checks().stream()
+                                .filter(check -> check.outcome() == Outcome.BROKEN)
+                                .map(check -> check.name() + ": " + check.detail()),
+                        result.findings().thresholds().stream()
+                                .filter(bound -> bound.outcome() == Outcome.BROKEN)
+                                .map(bound -> bound.threshold().text() + ": " + bound.measured()))
+                .map(text -> "broken, and no event leads to it: " + text)
+                .toList();
+    }
+
+    /**
+     * Tells of each variant. Whom one lacks another may have.
+     *
+     * @param follow whom to follow; empty: what led to the violation
+     * @throws CommandFailure when the run cannot be made again, or no variant has anybody of that
+     *     name
+     */
+    public List<Told> tell(Optional<Follow> follow) throws IOException {
+        List<Told> all = new ArrayList<>();
+        for (int variant = 0; variant < count(); variant++) {
+            try {
+                all.add(tell(variant, follow));
+            } catch (Questions.NothingToFollow nothing) {
+                String label = header.scenarios().get(variant).variant().label();
+                String words = "--follow " + follow.orElseThrow() + ": " + nothing.getMessage();
+                all.add(new Told(
+                        label,
+                        List.of(words),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
+            }
+        }
+        if (follow.isPresent()
+                && !all.isEmpty()
+                && all.stream().allMatch(told -> told.picture().isEmpty())) {
+            throw CommandFailure.usage(all.get(0).words().get(0));
+        }
+        return all;
+    }
+
     private void say(String text) {
         environment.err().print("biplane: " + text + "\n");
         environment.err().flush();
-    }
-
-    private static Cone followed(CauseLog log, Follow follow) {
-        try {
-            return new Questions(log).of(follow);
-        } catch (Questions.NothingToFollow nothing) {
-            throw CommandFailure.usage("--follow " + follow + ": " + nothing.getMessage());
-        }
     }
 
     private RunResult first(int variant, CauseLog log) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What there is to tell of a variant.
@@ -26,6 +27,16 @@ public record Told(
         Optional<Path> page) {
     public Told {
         words = List.copyOf(words);
+    }
+
+    /** The same, with these lines first. */
+    Told after(List<String> first) {
+        return new Told(
+                label,
+                Stream.concat(first.stream(), words.stream()).toList(),
+                result,
+                picture,
+                page);
     }
 
     Told with(SpaceTime drawn, Path written) {

@@ -78,6 +78,16 @@ public final class Inspector {
                     }
                 }
                 console.line(style.plain(end(variant)));
+                boolean isBehindHorizon = flags.untilNanos() != Long.MAX_VALUE
+                        && header.scenarios().stream()
+                                .anyMatch(scenario -> scenario.variant().equals(variant.variant())
+                                        && variant.trace().endedAtNanos()
+                                                >= scenario.horizonNanos());
+                if (isBehindHorizon) {
+                    console.line(
+                            style.plain(
+                                    "--until stops no run behind its horizon: event and trace are those of its end, after the recovery"));
+                }
             }
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot write", unwritable);

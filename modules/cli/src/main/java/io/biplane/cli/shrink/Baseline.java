@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -98,18 +99,21 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
             }
             absent.addAll(judged.run().failures());
         }
-        throw nothingToShrink(file, absent);
+        throw nothingToShrink(failing, absent);
     }
 
-    private static CommandFailure nothingToShrink(ScenarioFile file, List<FailureClass> absent) {
+    private static CommandFailure nothingToShrink(Failing failing, List<FailureClass> absent) {
+        ScenarioFile file = failing.file();
+        String run = "biplane run " + ShellWord.of(file.file())
+                + failing.flags().stream().map(flag -> " " + flag).collect(Collectors.joining());
         String seed = "seed " + file.seed();
         return CommandFailure.usage(
                 absent.isEmpty()
-                        ? "nothing fails with " + seed + "; find a seed that does: biplane run "
-                                + ShellWord.of(file.file()) + " --seeds 1..200"
+                        ? "nothing fails with " + seed + "; find a seed that does: " + run
+                                + " --seeds 1..200"
                         : "with " + seed + " something did not happen that had to ("
                                 + absent.get(0) + "); see what did"
-                                + " happen: biplane run " + ShellWord.of(file.file()) + " --seed "
+                                + " happen: " + run + " --seed "
                                 + file.seed() + " --verbose");
     }
 

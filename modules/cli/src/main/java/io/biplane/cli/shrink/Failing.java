@@ -25,8 +25,12 @@ import java.util.stream.Stream;
  *
  * @param file with its seed
  * @param recorded what is known of a past run
+ * @param flags that have changed the file, as they are typed
  */
-public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
+public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<String> flags) {
+    public Failing {
+        flags = List.copyOf(flags);
+    }
     /**
      * A past run that a command was given.
      *
@@ -66,7 +70,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
             Path target, String verb, ScenarioFlags flags, CliEnvironment environment)
             throws InvalidScenario, IOException {
         if (!Files.isDirectory(target)) {
-            return ofFile(flags.load(target, environment));
+            return new Failing(flags.load(target, environment), Optional.empty(), flags.again());
         }
         flags.refuseFor(target);
         return inFolder(target, verb);
@@ -74,7 +78,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
 
     /** A file with its seed. */
     public static Failing ofFile(ScenarioFile file) {
-        return new Failing(file, Optional.empty());
+        return new Failing(file, Optional.empty(), List.of());
     }
 
     /**
@@ -89,7 +93,9 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded) {
         }
         RunDirectory past = RunDirectory.read(folder);
         return new Failing(
-                past.file(), Optional.of(new Recorded(folder.toRealPath(), past.line(), verb)));
+                past.file(),
+                Optional.of(new Recorded(folder.toRealPath(), past.line(), verb)),
+                List.of());
     }
 
     /**

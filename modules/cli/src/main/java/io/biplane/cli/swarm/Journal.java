@@ -70,8 +70,9 @@ record Journal(Path path) {
             throw CommandFailure.usage("--resume: there is no folder " + path.getParent());
         }
         if (!Files.isRegularFile(path)) {
-            throw CommandFailure.usage("--resume: there is no " + path
-                    + "; a swarm that came to its end has nothing left to do");
+            throw CommandFailure.usage(
+                    "--resume: there is no " + path
+                            + "; that is no swarm's folder, or one of a swarm that came to its end and has nothing left to do");
         }
         List<String> lines = Json.wholeLines(path);
         if (lines.isEmpty() || !lines.get(0).equals(id)) {

@@ -192,6 +192,7 @@ final class SwarmFlags {
     void check() {
         repeatEvery();
         classBudget();
+        bind();
     }
 
     /** Runs that may be broken in one way; without a budget all. */

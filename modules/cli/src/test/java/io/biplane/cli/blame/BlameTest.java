@@ -220,6 +220,17 @@ class BlameTest {
         String out = folder.resolve("out.svg").toString();
         assertRefused(
                 2,
+                "biplane run " + file + " --set warmup=0s --seeds 1..200",
+                "blame",
+                file,
+                "--seed",
+                "1",
+                "--set",
+                "warmup=0s",
+                "--out",
+                out);
+        assertRefused(
+                2,
                 "nothing fails with seed 1; find a seed that does: biplane run " + file
                         + " --seeds 1..200",
                 "blame",

@@ -22,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code diff}, on clusters and on two actors whose every event is known. */
 class DiffTest {
@@ -195,5 +197,38 @@ class DiffTest {
         Session session = new Session();
         assertThat(session.run("diff", "--help")).isZero();
         Golden.check(Path.of("src/test/resources/help/diff.txt"), session.out());
+    }
+
+    @Test
+    void runs_that_part_while_they_are_set_up_are_told_on_one_scale_from_an_event_that_differs()
+            throws Exception {
+        String small = file("small.yaml", SMALL).toString();
+        for (String change : List.of("disk.sync=2ms", "network.between_zones=3ms")) {
+            Session session = session();
+            assertThat(session.run("diff", small, "--set", change)).isEqualTo(1);
+            Matcher parted = Pattern.compile("the runs part at (\\S+)s .*after [1-9]")
+                    .matcher(session.out());
+            assertThat(parted.find()).as(session.out()).isTrue();
+            String lastSame =
+                    session.out().lines().skip(6).findFirst().orElseThrow().strip();
+            assertThat(Double.parseDouble(lastSame.substring(0, lastSame.indexOf('s'))))
+                    .as(session.out())
+                    .isLessThan(Double.parseDouble(parted.group(1)) + 0.001);
+        }
+    }
+
+    @Test
+    void a_seed_is_for_the_file_also_if_that_comes_first() throws Exception {
+        Path small = file("small.yaml", SMALL);
+        Session session = session();
+
+        assertThat(session.run(
+                        "diff",
+                        small.toString(),
+                        run(small, "--seed", "2").toString(),
+                        "--seed",
+                        "2"))
+                .as(session.err())
+                .isZero();
     }
 }

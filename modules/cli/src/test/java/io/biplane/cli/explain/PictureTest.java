@@ -262,4 +262,51 @@ class PictureTest {
         String transaction = picture(REAL, run, "--follow", "txn=" + sent.group(1));
         check("followed", String.join("----\n", range, client, operation, transaction));
     }
+
+    private String explained(String run, String... question) {
+        Session session = session(REAL);
+        List<String> arguments = new ArrayList<>(List.of("explain", run));
+        arguments.addAll(List.of(question));
+        assertThat(session.run(arguments.toArray(String[]::new)))
+                .as(session.err())
+                .isZero();
+        return session.out();
+    }
+
+    @Test
+    void no_event_is_made_the_cause_of_a_step_that_took_too_long() throws Exception {
+        String run = run(REAL, 1, """
+                timeline: [{ at: 1s, id: still, pause: leaseholder(main.kv), for: 4s }]
+                expect: { during still: { duration: < 1s } }
+                """);
+
+        assertThat(explained(run))
+                .startsWith("broken, and no event leads to it: duration < 1s")
+                .doesNotContain("picture ");
+    }
+
+    @Test
+    void of_operations_that_begin_at_one_instant_the_slowest_is_drawn() throws Exception {
+        String run = runWhole(REAL, 1, """
+                scenario: c
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, model: closed, clients: 3, keys: 20 } }
+                timeline:
+                  - { at: 0s, id: still, pause: n2, for: 600ms }
+                horizon: 700ms
+                warmup: 0s
+                expect:
+                  overall: { kv.max: < 500ms }
+                """);
+
+        assertThat(explained(run)).containsPattern("0\\.6\\d+s +✗✗✗ kv.max");
+    }
+
+    @Test
+    void a_client_is_followed_in_the_variants_that_have_it() throws Exception {
+        String run = run(REAL, 0, "compare: { load.kv.clients: [1, 3] }\n");
+
+        assertThat(explained(run, "--follow", "client=kv-3"))
+                .contains("there is no client kv-3", "explained-clients=3-client-kv-3.html");
+    }
 }

@@ -191,9 +191,13 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
     }
 
     private Behavior<ToCoordinator> onGone(Gone gone) {
-        Cluster.get(getContext().getSystem())
-                .manager()
-                .tell(new Down(gone.member().address()));
+        Cluster cluster = Cluster.get(getContext().getSystem());
+        // Downing goes by address, at which the worker may have joined anew.
+        for (Member member : cluster.state().getMembers()) {
+            if (member.uniqueAddress().equals(gone.member().uniqueAddress())) {
+                cluster.manager().tell(new Down(member.address()));
+            }
+        }
         return this;
     }
 
