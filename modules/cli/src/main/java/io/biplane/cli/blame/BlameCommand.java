@@ -19,6 +19,7 @@ import io.biplane.report.console.Style;
 import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.ShellWord;
 
@@ -137,7 +138,14 @@ public final class BlameCommand implements Callable<Integer> {
         if (!Files.isDirectory(target)) {
             words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
             words.addAll(scenarioFlags.again());
+            List<KeyPath> paths = failed.choices().stream()
+                    .map(choice -> KeyPath.parse(choice.path()))
+                    .toList();
+            // Flags cannot say that one path goes before another; then all variants are replayed.
+            boolean areApart = paths.stream()
+                    .allMatch(path -> paths.stream().filter(path::meets).count() == 1);
             failed.choices().stream()
+                    .filter(choice -> areApart)
                     .map(choice -> "--set " + ShellWord.of(choice.path() + "=" + choice.value()))
                     .filter(flag -> !words.contains(flag))
                     .forEach(words::add);

@@ -72,7 +72,7 @@ final class Course implements RunObserver {
      */
     private static String content(TraceEvent event) {
         return event instanceof TraceEvent.PacketVerdict packet
-                ? MessageText.of(packet.message())
+                ? packet.to() + " " + MessageText.of(packet.message())
                 : TraceLine.content(event);
     }
 

@@ -204,6 +204,9 @@ public final class PicturedRun {
             } catch (Questions.NothingToFollow nothing) {
                 String label = header.scenarios().get(variant).variant().label();
                 String words = "--follow " + follow.orElseThrow() + ": " + nothing.getMessage();
+                if (count() > 1) {
+                    say(label + ": " + words);
+                }
                 all.add(new Told(
                         label,
                         List.of(words),

@@ -7,6 +7,7 @@ import io.biplane.gateway.http.EventFeed.Event;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class Routes implements HttpHandler {
 
     /** Names that no stranger can have lead here. */
     private static final Pattern OWN_HOST =
-            Pattern.compile("(|localhost|[\\d.]+|\\[.*])(:\\d+)?", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("|(.*\\.)?localhost|[\\d.]+|\\[.*]", Pattern.CASE_INSENSITIVE);
 
     /** What the console's page asks for besides. */
     private static final Map<String, String> PARTS =
@@ -58,14 +59,17 @@ final class Routes implements HttpHandler {
     private final String node;
     private final WebConsole.Source source;
 
-    private final boolean isPrivate;
+    /** The name that it listens under, if nobody logs in and only this machine can reach it. */
+    private final Optional<String> privateName;
 
     /**
      * @param node whose port it is
-     * @param isLoopback whether it listens on this machine alone
+     * @param address where it listens
      */
-    Routes(String node, WebConsole.Source source, boolean isLoopback) {
-        this.isPrivate = isLoopback && !source.logins().isSecure();
+    Routes(String node, WebConsole.Source source, InetSocketAddress address) {
+        boolean isPrivate =
+                address.getAddress().isLoopbackAddress() && !source.logins().isSecure();
+        this.privateName = isPrivate ? Optional.of(address.getHostString()) : Optional.empty();
         this.node = node;
         this.source = source;
     }
@@ -98,9 +102,10 @@ final class Routes implements HttpHandler {
      * rebinding). Where people log in it has no cookie; health and metrics are everybody's.
      */
     private boolean isForeign(Request request) {
-        return isPrivate
-                && request.path().startsWith("/api/")
-                && !OWN_HOST.matcher(request.header("Host")).matches();
+        String name = request.header("Host").replaceFirst(":\\d+$", "");
+        return request.path().startsWith("/api/")
+                && privateName.filter(own -> !own.equalsIgnoreCase(name)).isPresent()
+                && !OWN_HOST.matcher(name).matches();
     }
 
     /** What everybody may ask for. */

@@ -186,12 +186,13 @@ public final class WebConsole implements AutoCloseable {
         if (ports.containsKey(node)) {
             return;
         }
+        InetSocketAddress address = new InetSocketAddress(host, port(node));
         try {
             ports.put(
                     node,
                     WebPort.open(
-                            new InetSocketAddress(host, port(node)),
-                            new Routes(node, source, host.isLoopbackAddress()),
+                            address,
+                            new Routes(node, source, address),
                             requests,
                             new WrongPort(node, sqlPort.applyAsInt(node))));
         } catch (IOException taken) {

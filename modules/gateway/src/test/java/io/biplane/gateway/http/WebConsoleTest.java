@@ -169,7 +169,7 @@ class WebConsoleTest {
 
     @Test
     void when_nobodyLogsIn_then_aPageOfAnotherSiteIsNotAnswered() throws Exception {
-        InetAddress host = InetAddress.getByName("127.0.0.1");
+        InetAddress host = InetAddress.getByAddress("desk", new byte[] {127, 0, 0, 1});
         port = Ports.freeBlock(host, 15_100, 3);
         Endpoints endpoints = new Endpoints(
                 Ports.free(host, 13_100, 3),
@@ -179,6 +179,7 @@ class WebConsoleTest {
         try (LiveSession session =
                 new LiveSession(Sessions.plan(1), endpoints, folder.resolve("s"), new Silent())) {
             assertThat(answerAs("localhost", host)).startsWith("HTTP/1.1 200");
+            assertThat(answerAs("desk", host)).startsWith("HTTP/1.1 200");
             assertThat(answerAs("127.0.0.1", host)).startsWith("HTTP/1.1 200");
             assertThat(answerAs("localhost.example", host)).startsWith("HTTP/1.1 403");
         }

@@ -93,12 +93,12 @@ public record CopyStatement(
                     .map(token -> token.getText().toLowerCase(Locale.ROOT))
                     .toList();
             if (List.of("insert", "upsert", "update", "delete").contains(words.get(0))) {
-                if (!words.contains("returning")) {
+                if (!words.contains("returning") || words.get(words.size() - 1).equals("nothing")) {
                     throw new SqlException(
                             SqlState.FEATURE_NOT_SUPPORTED,
                             "COPY query must have a RETURNING clause");
                 }
-            } else if (!List.of("select", "with", "values", "table", "show", "(")
+            } else if (!List.of("select", "with", "values", "table", "show", "explain", "(")
                     .contains(words.get(0))) {
                 throw SqlParser.syntaxError(tokens.get(from));
             }

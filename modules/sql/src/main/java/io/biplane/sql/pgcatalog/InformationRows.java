@@ -341,14 +341,14 @@ final class InformationRows {
         out.columns("role_name");
         catalog.role(catalog.facts().user()).ifPresent(own -> {
             out.row(own.name());
-            own.memberOf().forEach(out::row);
+            own.roles().forEach(out::row);
         });
     }
 
     static void applicableRoles(SystemCatalog catalog, RowWriter out) {
         out.columns("grantee", "role_name", "is_grantable");
         catalog.role(catalog.facts().user())
-                .ifPresent(own -> own.memberOf()
+                .ifPresent(own -> own.roles()
                         .forEach(group -> out.row(
                                 own.name(), group, own.name().equals(Roles.ROOT) ? YES : NO)));
     }

@@ -263,16 +263,8 @@ final class SystemFunctions {
                 : catalog.role((Long) wanted);
         return orNull(role.map(found -> found.name().equals(user)
                 || catalog.role(user)
-                        .filter(own -> own.isAdmin() || isMember(catalog, own, found.name()))
+                        .filter(own -> own.isAdmin() || own.roles().contains(found.name()))
                         .isPresent()));
-    }
-
-    /** Directly or through other roles, which form no cycle. */
-    private static boolean isMember(SystemCatalog catalog, SqlRole member, String role) {
-        return member.memberOf().contains(role)
-                || member.memberOf().stream()
-                        .flatMap(name -> catalog.role(name).stream())
-                        .anyMatch(other -> isMember(catalog, other, role));
     }
 
     private static void names() {

@@ -5,6 +5,7 @@ import io.biplane.settings.registry.SettingScope;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
  * {@code server.host_based_authentication.configuration}: lines of type, database, user, address,
  * method, of which the first for the client's way in and its user counts. Source: CockroachDB
  * "Authentication", which takes them from PostgreSQL 15 manual §21.1. Databases and addresses are
- * not told apart: there is one database, and clients have no addresses.
+ * not told apart: there is one database, and clients have no addresses. Nor are {@code hostssl} and
+ * {@code hostnossl} from {@code host}.
  */
 public final class AuthenticationRules {
     /** The rules of a virtual cluster. */
@@ -82,6 +84,9 @@ public final class AuthenticationRules {
     private static Stream<List<String>> rules(String configuration) {
         return Arrays.stream(configuration.split("[\\n;]"))
                 .map(line -> line.replaceFirst("#.*", "").strip())
+                // Names of users have no capitals, however they are written.
+                .map(line ->
+                        line.toLowerCase(Locale.ROOT).replace("\"", "").replaceAll(",\\s+", ","))
                 .filter(line -> !line.isEmpty())
                 .map(line -> List.of(line.replaceFirst("\\s\\S*=.*", "").strip().split("\\s+")));
     }

@@ -71,7 +71,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
 
     private Promise<Conversation.Phase> act(FrontendMessage.Part message) {
         if (message instanceof FrontendMessage.Parse parse) {
-            return parse(parse);
+            return parse.name().isEmpty() ? parseUnnamed(parse) : parse(parse);
         } else if (message instanceof FrontendMessage.Bind bind) {
             return bind(bind);
         } else if (message instanceof FrontendMessage.Describe describe) {
@@ -121,6 +121,19 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     /** What follows a call; may fail with what the client is told. */
     private interface Next {
         Promise<Conversation.Phase> onReply(CallReply reply);
+    }
+
+    /**
+     * If it fails there is no unnamed statement any more: what follows must not run the one before.
+     */
+    private Promise<Conversation.Phase> parseUnnamed(FrontendMessage.Parse parse) {
+        own.remove(parse.name());
+        try {
+            return parse(parse);
+        } catch (SqlException failure) {
+            return session.call(new SessionCall.Forget(parse.name()))
+                    .flatMap(reply -> refuse(failure.error()));
+        }
     }
 
     private Promise<Conversation.Phase> parse(FrontendMessage.Parse parse) {

@@ -40,8 +40,12 @@ final class NodeEnvironment implements SessionEnvironment {
     @Override
     public List<SqlRole> roles() {
         return users.directory().values().stream()
-                .map(user ->
-                        new SqlRole(user.name(), user.isAdmin(), user.canLogin(), user.memberOf()))
+                .map(user -> new SqlRole(
+                        user.name(),
+                        user.isAdmin(),
+                        user.canLogin(),
+                        user.memberOf(),
+                        user.roles()))
                 .toList();
     }
 

@@ -14,8 +14,10 @@ class AuthenticationRulesTest {
         "'host all bob all trust # a guest; host all ada all reject', REJECT",
         "'# host all ada all trust', AS_STORED",
         "'host all ada all reject map=none', REJECT",
+        "'host all bob, \"ADA\" all reject', REJECT",
     })
-    void comments_and_options_change_nothing(String rules, AuthenticationRules.Method method) {
+    void comments_options_and_spelling_change_nothing(
+            String rules, AuthenticationRules.Method method) {
         assertThat(AuthenticationRules.of(rules, "ada", false)).isEqualTo(method);
     }
 }

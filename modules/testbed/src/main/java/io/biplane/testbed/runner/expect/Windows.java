@@ -17,7 +17,7 @@ import java.util.List;
 final class Windows {
     private final Scenario scenario;
     private final List<FaultWindow> faults;
-    /** Without marks, which name an instant and end no stretch that does not name them. */
+    /** Without marks, which do not shorten what is measured behind another step. */
     private final List<FaultWindow> acts;
 
     private final long warmupNanos;
@@ -76,7 +76,7 @@ final class Windows {
 
     /** From the end of the warm-up until the first step fired; empty when that fired earlier. */
     Samples.Window before() {
-        long first = acts.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
+        long first = faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
         return new Samples.Window(Math.min(warmupNanos, first), first);
     }
 
@@ -148,6 +148,7 @@ final class Windows {
     }
 
     private long lastEnd() {
-        return acts.stream().mapToLong(this::endOf).max().orElse(0);
+        return (acts.isEmpty() ? faults : acts)
+                .stream().mapToLong(this::endOf).max().orElse(0);
     }
 }
