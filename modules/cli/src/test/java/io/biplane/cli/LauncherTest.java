@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 
@@ -119,6 +120,7 @@ class LauncherTest {
         "BIPLANE_JAVA_OPTS, -Xlog:gc -XX:+UseG1GC -Xms1g",
         "BIPLANE_JAVA_OPTS, -XX:+UnlockExperimentalVMOptions -XX:+UseEpsilonGC",
         "JAVA_TOOL_OPTIONS, -XX:+UseZGC",
+        "_JAVA_OPTIONS, -XX:+UseG1GC",
         "JDK_JAVA_OPTIONS,  -XX:+UseShenandoahGC"
     })
     void when_theUserChoosesACollector_then_noneIsChosenBesides(String variable, String options)
@@ -143,6 +145,25 @@ class LauncherTest {
         int last = command.indexOf("-jar") - 1;
         assertThat(command.get(last)).isEqualTo(option);
         assertThat(command.subList(0, last)).as(name).anyMatch(other -> other.startsWith("-X"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xms3g", "-XX:MaxRAMPercentage=80"})
+    void when_theUserSizesTheHeapOtherwise_then_noLargestOneIsInTheWay(String option)
+            throws Exception {
+        assertThat(launch(Map.of("BIPLANE_JAVA_OPTS", option), "run", "x.yaml"))
+                .contains(option)
+                .noneMatch(other -> other.startsWith("-Xmx"));
+    }
+
+    @Test
+    void when_anEarlierVersionHasLeftItsJar_then_theNewestRuns() throws Exception {
+        List<String> before = launch(Map.of(), "list");
+        Path old = Path.of(before.get(before.indexOf("-jar") + 1));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Path built = Files.createFile(old.resolveSibling("biplane-cli-1.jar"));
+
+        assertThat(launch(Map.of(), "list")).contains(built.toString());
     }
 
     /** Other options end in GC too. */
