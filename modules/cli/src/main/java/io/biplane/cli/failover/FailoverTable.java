@@ -48,13 +48,24 @@ final class FailoverTable {
 
     private static Optional<String> whyOutside(Failure failure, Takeover takeover, Moment moment) {
         Long nanos = takeover.nanos().get(moment);
-        // Only a stuck store keeps its ranges for good.
-        if (!failure.whyOutside().isEmpty() && (nanos != null || failure == Failure.STUCK_ACTOR)) {
-            return Optional.of(failure.whyOutside());
+        Optional<String> own = Optional.of(failure.whyOutside());
+        if (nanos == null) {
+            // Only a stuck store keeps its ranges for good, and only under leases that need no
+            // extending.
+            boolean mayLack = takeover.kind() != LeaseKind.EXPIRATION || moment == Moment.SERVED;
+            return own.filter(why -> failure == Failure.STUCK_ACTOR && mayLack);
         }
+        boolean isHeldUp = Published.of(moment, takeover.kind())
+                .filter(published ->
+                        published.extended(failure.delaySecondsMax()).holds(nanos))
+                .isPresent();
+        return byElection(takeover, moment, nanos).or(() -> own.filter(why -> isHeldUp));
+    }
+
+    private static Optional<String> byElection(Takeover takeover, Moment moment, long nanos) {
         boolean isByElection = (moment == Moment.ELECTED || moment == Moment.TAKEN)
                 && takeover.nanos().containsKey(Moment.ELECTED);
-        if (nanos == null || !isByElection) {
+        if (!isByElection) {
             return Optional.empty();
         }
         if (takeover.kind() == LeaseKind.EPOCH

@@ -37,6 +37,9 @@ enum Failure {
     /** The host that fails; the first ranges' leases are there, one of each kind among them. */
     static final String HOST = "n1";
 
+    /** The default of {@code storage.max_sync_duration}. */
+    private static final double SYNC_SECONDS_MAX = 20;
+
     private final String words;
     private final String step;
     private final String whyOutside;
@@ -55,6 +58,15 @@ enum Failure {
     /** Why ranges may take longer than published for dead nodes; empty when they may not. */
     String whyOutside() {
         return whyOutside;
+    }
+
+    /** How much later than published {@link #whyOutside} lets anything come. */
+    double delaySecondsMax() {
+        return switch (this) {
+            case DISK_STALL -> SYNC_SECONDS_MAX;
+            case RECEIVE -> Published.ELECTION_SECONDS_MAX;
+            default -> 0;
+        };
     }
 
     /**

@@ -34,7 +34,7 @@ record Phase(String name, Optional<Published> published, List<Sample> samples) {
                 : String.format(
                         Locale.ROOT,
                         format + " (" + format + " to " + format + ")",
-                        sorted.get(sorted.size() / 2) / 1e9,
+                        (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2e9,
                         sorted.get(0) / 1e9,
                         sorted.get(sorted.size() - 1) / 1e9);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param toSeconds longest
  */
 record Published(double fromSeconds, double toSeconds) {
-    private static final double ELECTION_SECONDS_MAX = 4;
+    static final double ELECTION_SECONDS_MAX = 4;
     /**
      * The sums have a lease extended at once when half of it is over. An extension that was under
      * way when its node failed is not there: the lease ends so much earlier.
@@ -97,6 +97,11 @@ record Published(double fromSeconds, double toSeconds) {
         return elections > 1
                 && nanos >= fromSeconds * 1e9
                 && nanos <= (toSeconds + ELECTION_SECONDS_MAX) * 1e9;
+    }
+
+    /** The same, with a later upper end. */
+    Published extended(double bySeconds) {
+        return new Published(fromSeconds, toSeconds + bySeconds);
     }
 
     boolean holds(long nanos) {
