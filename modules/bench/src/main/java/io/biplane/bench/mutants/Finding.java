@@ -67,7 +67,7 @@ record Finding(
     }
 
     boolean isFound() {
-        return caught.seed() > 0;
+        return !caught.failures().isEmpty();
     }
 
     /** The same bug, which nothing is known to have found: its seed breaks without it too. */

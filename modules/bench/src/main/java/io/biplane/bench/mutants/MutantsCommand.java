@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,6 +149,11 @@ public final class MutantsCommand implements Callable<Integer> {
             err.println("mutants: " + wrong.getMessage());
             return ExitCode.BAD_SCENARIO.number();
         }
+        scenario.filter(file ->
+                        !file.equals(Seeds.STORM) && !Files.isRegularFile(root.resolve(file)))
+                .ifPresent(file -> {
+                    throw CommandFailure.usage("--with: there is no file " + root.resolve(file));
+                });
         List<PlantedBug> wanted = wanted(catalogue).stream()
                 .map(bug -> scenario.map(bug::with).orElse(bug))
                 .toList();
@@ -228,13 +234,12 @@ public final class MutantsCommand implements Callable<Integer> {
         for (String name : names) {
             List<PlantedBug> named = catalogue.stream()
                     .filter(bug -> bug.name().equals(name) || bug.area().equals(name))
-                    .filter(bug -> !wanted.contains(bug))
                     .toList();
             if (named.isEmpty()) {
                 throw CommandFailure.usage(
                         "there is no bug '" + name + "'; --list prints the names");
             }
-            wanted.addAll(named);
+            named.stream().filter(bug -> !wanted.contains(bug)).forEach(wanted::add);
         }
         return wanted;
     }

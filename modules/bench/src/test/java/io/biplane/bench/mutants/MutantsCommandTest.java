@@ -127,6 +127,9 @@ class MutantsCommandTest {
         assertThat(run("--seeds", "10..1")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("runs backwards; write 1..10");
         assertThat(run("--jobs", "0")).isEqualTo(2);
+        assertThat(run("raft-vote-before-write", "--with", "nope.yaml", "--list"))
+                .isEqualTo(2);
+        assertThat(run("Raft", "raft-vote-before-write", "--list")).isZero();
         assertThat(run("--shrink-budget", "60")).isEqualTo(2);
         assertThat(run("--budget", "0s")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("--budget has to be more than 0");
