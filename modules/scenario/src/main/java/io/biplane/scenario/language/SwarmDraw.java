@@ -167,7 +167,7 @@ final class SwarmDraw {
     }
 
     private boolean isBehindFork(Tree step) {
-        return fork.filter(at -> Forks.isBehind(step, at)).isPresent();
+        return fork.filter(at -> Forks.isBehind(step, steps(file), at)).isPresent();
     }
 
     private void omissions() {

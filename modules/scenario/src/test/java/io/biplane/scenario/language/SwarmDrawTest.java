@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -149,5 +150,32 @@ final class SwarmDrawTest {
 
     private static String withoutMarks(List<Scenario> scenarios) {
         return scenarios.toString().replaceAll("position=[^\\s,\\]]*", "");
+    }
+
+    @Test
+    void behind_a_mark_each_seed_draws_the_steps_that_wait_for_it_or_have_a_range_of_times()
+            throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", """
+                scenario: s
+                clusters: { e: { nodes: 5 } }
+                from: m
+                timeline:
+                  - { at: 2s, id: m, mark: m }
+                  - { after: m, id: first, pause: n1, for: 1s..2s }
+                  - { after: first, id: second, pause: n2, for: 1s..2s }
+                  - { at: 3s..4s, id: ranged, pause: n3, for: 1s }
+                  - { at: 9s, id: fixed, pause: n4, for: 1s }
+                """, Overrides.NONE).swarming();
+        List<String> subsets = new ArrayList<>();
+        for (long seed = 1; seed <= 40; seed++) {
+            subsets.add(groups(file.scenarios(seed).get(0)));
+        }
+
+        for (String step : List.of("first", "second", "ranged")) {
+            assertThat(subsets)
+                    .as(step)
+                    .anyMatch(steps -> steps.contains(step))
+                    .anyMatch(steps -> !steps.contains(step));
+        }
     }
 }

@@ -59,7 +59,8 @@ final class Drawing {
             return ScenarioKeys.SCENARIO.draw(tree, "", context);
         }
         List<Tree> drawn = new ArrayList<>();
-        for (Tree step : StepIds.assign(steps.items())) {
+        List<Tree> named = StepIds.assign(steps.items());
+        for (Tree step : named) {
             boolean repeats = step instanceof Tree.Mapping mapping
                     && mapping.get(StepKeys.EVERY.name()).isPresent();
             if (repeats && hasComparedTimes(step, tree)) {
@@ -67,7 +68,7 @@ final class Drawing {
             } else if (repeats) {
                 drawn.addAll(firings((Tree.Mapping) step));
             } else {
-                drawn.add(drawStep(step, StepIds.written(step).orElse("")));
+                drawn.add(drawStep(step, StepIds.written(step).orElse(""), named));
             }
         }
         Tree rest = ScenarioKeys.SCENARIO.draw(Overlay.without(tree, TIMELINE), "", context);
@@ -82,24 +83,24 @@ final class Drawing {
                 .contains(new KeyPath(List.of(TIMELINE, id, StepKeys.EVERY.name())));
     }
 
-    private Tree drawStep(Tree step, String id) {
+    private Tree drawStep(Tree step, String id, List<Tree> timeline) {
         Supplier<Tree> drawing = () -> StepKeys.STEP.draw(step, TIMELINE + "." + id, context);
         int failuresBefore = context.failures();
         Tree shared = drawing.get();
         if (ownSeed == fork.seed()
                 || context.failures() > failuresBefore
-                || !Forks.isBehind(shared, fork)) {
+                || !Forks.isBehind(shared, timeline, fork)) {
             return shared;
         }
         // Its time may be drawn too, and must not fall into the past that all seeds share.
         Tree own = context.drawnBy(ownSeed, drawing);
-        return Forks.isBehind(own, fork) ? own : shared;
+        return Forks.isBehind(own, timeline, fork) ? own : shared;
     }
 
     private List<Tree> firings(Tree.Mapping step) {
         String id = StepIds.written(step).orElse("step");
         int failuresBefore = context.failures();
-        StepKeys.STEP.read(drawStep(step, id + "#1"), context);
+        StepKeys.STEP.read(drawStep(step, id + "#1", List.of()), context);
         if (context.failures() > failuresBefore) {
             return List.of(new Tree.Broken(step.position()));
         }
@@ -126,7 +127,7 @@ final class Drawing {
                 return List.of(new Tree.Broken(step.position()));
             }
             String firingId = id + "#" + (firings.size() + 1);
-            firings.add(drawStep(at(step, firingId, atNanos), firingId));
+            firings.add(drawStep(at(step, firingId, atNanos), firingId, List.of()));
             long seed = atNanos < fork.atNanos() ? fork.seed() : ownSeed;
             atNanos += Math.max(1, context.drawnBy(seed, () -> interval(step, firingId)));
         }

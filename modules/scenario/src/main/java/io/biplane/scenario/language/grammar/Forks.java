@@ -74,13 +74,53 @@ public final class Forks {
                 .flatMap(name -> Names.NAME_TYPE.read(name, new ReadContext(0)));
     }
 
-    /** Whether it stands written that a step does not fire before the fork. */
-    public static boolean isBehind(Tree step, Fork fork) {
+    /**
+     * Whether it stands written that a step does not fire before the fork: by its time, or by that
+     * of a step that it waits for.
+     *
+     * @param timeline all steps, with their ids
+     */
+    public static boolean isBehind(Tree step, List<Tree> timeline, Fork fork) {
+        Optional<Tree> link = Optional.of(step);
+        // Steps that wait for each other are reported elsewhere.
+        for (int i = 0; link.isPresent() && i <= timeline.size(); i++) {
+            if (beginsBehind(link.get(), fork)) {
+                return true;
+            }
+            link = text(link.get(), StepKeys.AFTER.name())
+                    .flatMap(id -> timeline.stream()
+                            .filter(other ->
+                                    text(other, StepKeys.ID.name()).equals(Optional.of(id)))
+                            .findFirst());
+        }
+        return false;
+    }
+
+    private static Optional<String> text(Tree step, String key) {
+        return step.at(key)
+                .filter(Tree.Scalar.class::isInstance)
+                .map(value -> ((Tree.Scalar) value).text());
+    }
+
+    /** Of a range its lower end. */
+    private static Tree earliest(Tree time) {
+        return time instanceof Tree.Scalar scalar && scalar.text().contains("..")
+                ? new Tree.Scalar(
+                        scalar.text().substring(0, scalar.text().indexOf("..")).strip(),
+                        true,
+                        scalar.position())
+                : time;
+    }
+
+    private static boolean beginsBehind(Tree step, Fork fork) {
         Optional<Tree> first =
                 step.at(StepKeys.BETWEEN.name()).orElse(step) instanceof Tree.Sequence between
                         ? between.items().stream().findFirst()
                         : step.at(StepKeys.AT.name());
-        return first.flatMap(Forks::nanos).filter(at -> at >= fork.atNanos()).isPresent();
+        return first.map(Forks::earliest)
+                .flatMap(Forks::nanos)
+                .filter(at -> at >= fork.atNanos())
+                .isPresent();
     }
 
     private static Optional<Long> nanos(Tree time) {
