@@ -15,6 +15,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sqlserver.change.FinalizationBegun;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.RowCodec;
@@ -99,6 +100,7 @@ public final class VersionStatements {
      */
     private static Promise<ControlReply> raiseStorage(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
+        context.server().services().measured(new FinalizationBegun());
         return Transactions.run(context.kv(), VersionStatements::servedVersions)
                 .flatMap(versions -> {
                     refuse(VersionRules.refusalToLeaveBehind(versions, to));

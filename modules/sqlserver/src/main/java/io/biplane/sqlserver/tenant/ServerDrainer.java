@@ -66,7 +66,8 @@ final class ServerDrainer {
         boolean isNext = after.phase() != before.phase();
         if (isNext) {
             onPhase(after);
-        } else {
+        } else if (!after.mustEndSessions(now())) {
+            // Behind that limit there is no other: the end of the last session is waited for.
             lookAgain(after);
         }
         if (after.mustEndSessions(now())) {

@@ -45,6 +45,13 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
      */
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(10);
 
+    /**
+     * So long a node that starts waits for all its servers: one virtual cluster without a quorum
+     * must not keep the others' clients away. Our choice: longer than a lease takes to leave a dead
+     * node.
+     */
+    private static final Duration START_WAIT_MAX = Duration.ofSeconds(15);
+
     /** A failure that somebody asked for is an event of the run, and no error of the program. */
     private static final SupervisorStrategy FAILS_AS_ASKED =
             SupervisorStrategy.stop().withLoggingEnabled(false);
@@ -125,6 +132,11 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @TraceName("virtual-clusters.start-again")
     private record StartAgain(TenantId tenant) implements Command {}
 
+    @TraceName("virtual-clusters.waited-enough")
+    private enum WaitedEnough implements Command {
+        INSTANCE
+    }
+
     /**
      * What a drain has left here.
      *
@@ -135,7 +147,10 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @TraceName("virtual-clusters.remaining")
     public record Remaining(int tenantServers, int systemServers, int sessions) implements Report {}
 
-    /** Every server that should run takes connections, or was refused and waits. Told once. */
+    /**
+     * Every server that should run takes connections, was refused and waits, or takes too long.
+     * Told once.
+     */
     @TraceName("virtual-clusters.settled")
     public enum Settled implements Report {
         INSTANCE
@@ -198,6 +213,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @Override
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
+                .onMessageEquals(WaitedEnough.INSTANCE, this::onSettled)
                 .onMessage(Control.class, this::onControl)
                 .onMessage(ServerEvent.class, this::onServerEvent)
                 .onMessage(StartAgain.class, this::onStartAgain)
@@ -314,10 +330,22 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         for (Entry entry : entries.values()) {
             isUp = isUp && (entry.isServing || pausing.contains(entry.tenant.id()));
         }
+        Entry system = entries.get(TenantId.SYSTEM);
         if (isUp) {
-            start = Start.SETTLED;
-            listener.tell(Settled.INSTANCE);
+            timers.cancel(WaitedEnough.INSTANCE);
+            onSettled();
+        } else if (start == Start.READ
+                && system != null
+                && system.isServing
+                && !timers.isTimerActive(WaitedEnough.INSTANCE)) {
+            timers.startSingleTimer(WaitedEnough.INSTANCE, START_WAIT_MAX);
         }
+    }
+
+    private Behavior<Command> onSettled() {
+        start = Start.SETTLED;
+        listener.tell(Settled.INSTANCE);
+        return this;
     }
 
     private Behavior<Command> onChildFailed(ChildFailed failed) {
