@@ -78,7 +78,7 @@ public record Check(
                         + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active"),
         EFFECTIVE_SETTINGS(
                 false,
-                "every SQL server works by the settings that the rows say: overrides for its virtual "
+                "every SQL server works by the rows of settings that it has read: overrides for its virtual "
                         + "cluster, for all, its own values, defaults"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(

@@ -4,10 +4,13 @@ import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Tells which nodes of a cluster take part in it now. */
 public final class Availability {
@@ -66,5 +69,18 @@ public final class Availability {
         return active.fault() instanceof HostFault.FailingSyncs
                 || active.fault() instanceof HostFault.SmallDisk small
                         && small.capacityBytes() == 0;
+    }
+
+    /**
+     * Of the nodes that are up: one that takes part in the cluster, serves what is asked for, and
+     * does not drain, as far as there is any.
+     */
+    static Optional<SimNode> toAsk(SimCluster cluster, Predicate<SimNode> serves) {
+        Set<String> away = unavailable(cluster);
+        return members(cluster).stream()
+                .filter(SimNode::isReady)
+                .min(Comparator.comparing((SimNode node) -> away.contains(node.name()))
+                        .thenComparing(serves.negate()::test)
+                        .thenComparing(SimNode::isDraining));
     }
 }

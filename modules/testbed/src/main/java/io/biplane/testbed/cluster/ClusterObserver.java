@@ -11,7 +11,9 @@ import io.biplane.sqlserver.change.SqlServerChange;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -61,6 +63,8 @@ final class ClusterObserver {
         Optional<SelfEnd> selfEnd = Optional.empty();
 
         int sessions;
+        /** The virtual clusters whose servers take connections. */
+        final Set<String> served = new TreeSet<>();
 
         /** A drain never goes back. */
         void reaches(DrainStage stage) {
@@ -167,6 +171,12 @@ final class ClusterObserver {
             view.sessions++;
         } else if (change instanceof SqlServerChange.SessionClosed) {
             view.sessions--;
+        } else if (change instanceof SqlServerChange.TenantStarted started) {
+            view.served.add(started.name());
+        } else if (change instanceof SqlServerChange.TenantStopped stopped) {
+            view.served.remove(stopped.name());
+        } else if (change instanceof SqlServerChange.TenantCrashed crashed) {
+            view.served.remove(crashed.name());
         }
     }
 
@@ -208,6 +218,7 @@ final class ClusterObserver {
         view.isReady = false;
         view.drain = DrainStage.NONE;
         view.sessions = 0;
+        view.served.clear();
         id(host).ifPresent(node -> leaders.values().removeIf(node::equals));
     }
 

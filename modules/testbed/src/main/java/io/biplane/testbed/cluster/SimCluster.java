@@ -32,11 +32,9 @@ import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.invariant.VersionOrder;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -345,15 +343,16 @@ public final class SimCluster {
     }
 
     /**
-     * Runs one statement as {@code root} on the first node that is up and not draining, else on the
-     * first that is up.
+     * Runs one statement as {@code root} on the node that an administrator would ask, if possible
+     * one that serves the virtual cluster.
      *
      * @param result as for {@link SimNode#runSql}; not told when no node is up
      * @return the node asked, empty when none is up
      */
     public Optional<SimNode> runSql(
             String virtualCluster, String sql, Consumer<StatementResult> result) {
-        Optional<SimNode> chosen = operatorsNode();
+        Optional<SimNode> chosen = Availability.toAsk(
+                this, node -> observer().view(node.name()).served.contains(virtualCluster));
         chosen.ifPresent(node -> node.runSql(virtualCluster, sql, result));
         return chosen;
     }
@@ -363,11 +362,7 @@ public final class SimCluster {
      * any; empty when none is up.
      */
     public Optional<SimNode> operatorsNode() {
-        Set<String> away = Availability.unavailable(this);
-        return Availability.members(this).stream()
-                .filter(SimNode::isReady)
-                .min(Comparator.comparing((SimNode node) -> away.contains(node.name()))
-                        .thenComparing(SimNode::isDraining));
+        return Availability.toAsk(this, node -> true);
     }
 
     /**

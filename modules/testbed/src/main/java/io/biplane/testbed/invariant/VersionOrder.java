@@ -6,6 +6,7 @@ import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.version.Releases;
+import io.biplane.sqlserver.change.FinalizationBegun;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.control.ControlState;
@@ -41,6 +42,12 @@ public final class VersionOrder {
 
     /** Who had each name when a server last read its version; a name may be given again. */
     private final Map<String, TenantId> ids = new TreeMap<>();
+
+    /**
+     * Those that no node served when the system's last finalization began, which so did not wait
+     * for them.
+     */
+    private final Set<String> unserved = new TreeSet<>();
 
     private final VersionGates gates;
     private final InstanceRows instances;
@@ -84,6 +91,10 @@ public final class VersionOrder {
         trace.onRareMeasurement((host, measurement) -> {
             if (measurement instanceof VersionRead read && isOurs.test(host)) {
                 learn(read);
+            } else if (measurement instanceof FinalizationBegun && isOurs.test(host)) {
+                unserved.clear();
+                unserved.addAll(active.keySet());
+                served.values().forEach(unserved::removeAll);
             }
         });
         trace.onStateChange(event -> {
@@ -156,7 +167,7 @@ public final class VersionOrder {
         return active.keySet().stream()
                 .filter(name -> !served.isEmpty()
                         && served.values().stream().allMatch(known -> known.contains(name)))
-                .filter(name -> !active.get(name).isAtLeast(least))
+                .filter(name -> !unserved.contains(name) && !active.get(name).isAtLeast(least))
                 .findFirst();
     }
 }

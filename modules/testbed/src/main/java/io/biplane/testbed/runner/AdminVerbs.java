@@ -252,7 +252,7 @@ final class AdminVerbs {
                         world.addressOf(virtualCluster),
                         statement,
                         result -> result.error()
-                                .filter(error -> error.state() == SqlState.CONNECTION_FAILURE)
+                                .filter(error -> isLost(error, firing))
                                 .ifPresentOrElse(lost, () -> {
                                     judge(result, rows, firing);
                                     progress.complete();
@@ -261,6 +261,17 @@ final class AdminVerbs {
             progress.check(Outcome.BROKEN, firing.demand(), "no node is up to run: " + statement);
             progress.complete();
         }
+    }
+
+    /** Whether nobody knows what became of the statement, and that is not what the step expects. */
+    private static boolean isLost(SqlError error, Firing firing) {
+        return error.state() == SqlState.CONNECTION_FAILURE
+                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                        && firing.step()
+                                .verb()
+                                .refusal()
+                                .filter(wanted -> wanted.matches(error.code(), error.message()))
+                                .isEmpty();
     }
 
     private static void judge(

@@ -208,7 +208,7 @@ final class VariantOutcome {
                         seen.lanes(),
                         recorder.series(),
                         recorder.uses(endNanos),
-                        recorder.changesSeen(faults, endNanos),
+                        recorder.changesSeen(findings.effective(faults), endNanos),
                         buggified(simulation)),
                 seen.explainer()
                         .map(explainer -> details(seen.messages(), explainer, phases))

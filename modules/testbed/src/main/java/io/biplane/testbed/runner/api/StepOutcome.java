@@ -53,6 +53,13 @@ public record StepOutcome(
         return ending == Ending.HAPPENED;
     }
 
+    /** Whether it left the cluster as it was. */
+    public boolean isWithoutEffect() {
+        return ending == Ending.NEVER_FIRED
+                || ending == Ending.NOBODY
+                || ending == Ending.NO_EFFECT;
+    }
+
     /** Whether a strict run fails over it. */
     public boolean isMistake() {
         return !isAsWritten() && !isDrawn;

@@ -18,7 +18,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What one variant's run gave.
@@ -155,6 +157,15 @@ public record VariantResult(
             measures = List.copyOf(measures);
             notes = List.copyOf(notes);
             steps = List.copyOf(steps);
+        }
+
+        /** Those of {@code faults} whose steps did not leave the cluster as it was. */
+        public List<FaultWindow> effective(List<FaultWindow> faults) {
+            Set<String> idle = new TreeSet<>();
+            steps.stream()
+                    .filter(StepOutcome::isWithoutEffect)
+                    .forEach(step -> idle.add(step.step()));
+            return faults.stream().filter(fault -> !idle.contains(fault.step())).toList();
         }
     }
 

@@ -5,12 +5,10 @@ import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,12 +45,6 @@ public record Reach(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>());
-
-    /** Steps that ended so left the cluster as it was. */
-    private static final Set<StepOutcome.Ending> WITHOUT_EFFECT = EnumSet.of(
-            StepOutcome.Ending.NEVER_FIRED,
-            StepOutcome.Ending.NOBODY,
-            StepOutcome.Ending.NO_EFFECT);
 
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
@@ -104,7 +96,11 @@ public record Reach(
         TreeMap<String, Long> outages = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
             PhaseOutages.longest(
-                            effectiveFaults(variant),
+                            effective(variant)
+                                    .filter(step -> step.action().isFault()
+                                            || step.lasting()
+                                            || disturbing.contains(step.step()))
+                                    .toList(),
                             variant.traffic().outages(),
                             variant.trace().endedAtNanos())
                     .forEach((phase, nanos) -> outages.merge(phase, nanos, Math::max));
@@ -141,16 +137,8 @@ public record Reach(
         return unseen;
     }
 
-    private static List<FaultWindow> effectiveFaults(VariantResult variant) {
-        return effective(variant).filter(step -> step.action().isFault()).toList();
-    }
-
     private static Stream<FaultWindow> effective(VariantResult variant) {
-        Set<String> idle = new TreeSet<>();
-        variant.findings().steps().stream()
-                .filter(step -> WITHOUT_EFFECT.contains(step.ending()))
-                .forEach(step -> idle.add(step.step()));
-        return variant.course().faults().stream().filter(step -> !idle.contains(step.step()));
+        return variant.findings().effective(variant.course().faults()).stream();
     }
 
     private static long ok(List<OperationTotal> totals) {

@@ -3,6 +3,8 @@ package io.biplane.testbed.runner.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testbed.result.ChangesSeen;
+import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
 
 import org.junit.jupiter.api.Test;
@@ -48,5 +50,28 @@ class SharedTraitsTest {
                 .isEqualTo(
                         Map.of("liveness.beat_skipped", new Share(2, 4), "pause", new Share(3, 4)));
         assertThat(swarm.sharedBy(runs.subList(0, 1))).isEmpty();
+    }
+
+    private static SwarmRun broken(long seed, FailureClass failure) {
+        SeedRun run = new SeedRun(seed, SeedRun.Ending.FAILED, List.of(), "", List.of(failure));
+        return new SwarmRun(
+                "a.yaml",
+                seed,
+                SwarmRun.Verdict.BROKEN,
+                Optional.of(run),
+                Reach.NONE,
+                SwarmRun.Confirmation.SAME,
+                List.of());
+    }
+
+    @Test
+    void a_broken_invariant_is_worse_than_a_broken_bound() {
+        List<SwarmRun> runs = List.of(
+                broken(1, new FailureClass(FailureClass.Kind.THRESHOLD, "kv.p99 < 20ms", "")),
+                broken(2, FailureClass.ofInvariant("two leaders")));
+
+        assertThat(new Swarm(List.of(), "1..2", 2, runs, List.of()).worst(1))
+                .extracting(SwarmRun::seed)
+                .containsExactly(2L);
     }
 }
