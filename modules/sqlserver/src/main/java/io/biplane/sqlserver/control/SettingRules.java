@@ -10,7 +10,6 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.connect.AuthenticationRules;
 
 import java.util.Optional;
 

@@ -95,7 +95,7 @@ public final class PersistencePlugins {
                         snapshotsId(node) + ".only-one-snapshot",
                         own.getValue("biplane.persistence.snapshot-store.only-one-snapshot"))
                 .withFallback(simulated(node))
-                .withFallback(application.resolveWith(own));
+                .withFallback(own);
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.connect;
+package io.biplane.sqlserver.control;
 
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;

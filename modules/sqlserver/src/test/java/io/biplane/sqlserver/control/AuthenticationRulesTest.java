@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.connect;
+package io.biplane.sqlserver.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
