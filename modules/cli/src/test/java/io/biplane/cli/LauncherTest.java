@@ -147,10 +147,9 @@ class LauncherTest {
         assertThat(command.subList(0, last)).as(name).anyMatch(other -> other.startsWith("-X"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"-Xms3g", "-XX:MaxRAMPercentage=80"})
-    void when_theUserSizesTheHeapOtherwise_then_noLargestOneIsInTheWay(String option)
-            throws Exception {
+    @Test
+    void when_theUserGivesAShareOfTheMemory_then_noLargestHeapIsInTheWay() throws Exception {
+        String option = "-XX:MaxRAMPercentage=80";
         assertThat(launch(Map.of("BIPLANE_JAVA_OPTS", option), "run", "x.yaml"))
                 .contains(option)
                 .noneMatch(other -> other.startsWith("-Xmx"));

@@ -330,6 +330,11 @@ final class NodeParts {
         services.emit(new NodeChange.NodeBooted(boot.binary()));
     }
 
+    /** Clients may come to the servers that there are, though the start is not over. */
+    void markServing() {
+        phase = Phase.RUNNING;
+    }
+
     void markDraining() {
         phase = Phase.DRAINING;
     }

@@ -271,6 +271,9 @@ public final class SystemClusterSupervisor {
                         parts.markRunning();
                         return running();
                     }
+                    if (message.report() == VirtualClusters.WaitedEnough.INSTANCE) {
+                        parts.markServing();
+                    }
                     return Behaviors.same();
                 })
                 .build();

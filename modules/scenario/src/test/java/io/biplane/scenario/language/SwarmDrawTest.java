@@ -164,6 +164,7 @@ final class SwarmDrawTest {
                   - { after: m, id: first, pause: n1, for: 1s..2s }
                   - { after: first, id: second, pause: n2, for: 1s..2s }
                   - { at: 3s..4s, id: ranged, pause: n3, for: 1s }
+                  - { at: { one_of: [5s, 6s] }, id: chosen, pause: n5, for: 1s }
                   - { at: 9s, id: fixed, pause: n4, for: 1s }
                 """, Overrides.NONE).swarming();
         List<String> subsets = new ArrayList<>();
@@ -171,7 +172,7 @@ final class SwarmDrawTest {
             subsets.add(groups(file.scenarios(seed).get(0)));
         }
 
-        for (String step : List.of("first", "second", "ranged")) {
+        for (String step : List.of("first", "second", "ranged", "chosen")) {
             assertThat(subsets)
                     .as(step)
                     .anyMatch(steps -> steps.contains(step))

@@ -93,7 +93,9 @@ public record CopyStatement(
                     .map(token -> token.getText().toLowerCase(Locale.ROOT))
                     .toList();
             if (List.of("insert", "upsert", "update", "delete").contains(words.get(0))) {
-                if (!words.contains("returning") || words.get(words.size() - 1).equals("nothing")) {
+                if (!words.contains("returning")
+                        || words.subList(words.size() - 2, words.size())
+                                .equals(List.of("returning", "nothing"))) {
                     throw new SqlException(
                             SqlState.FEATURE_NOT_SUPPORTED,
                             "COPY query must have a RETURNING clause");

@@ -132,8 +132,9 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @TraceName("virtual-clusters.start-again")
     private record StartAgain(TenantId tenant) implements Command {}
 
+    /** The system's server takes connections, and another one has long not come up. */
     @TraceName("virtual-clusters.waited-enough")
-    private enum WaitedEnough implements Command {
+    public enum WaitedEnough implements Command, Report {
         INSTANCE
     }
 
@@ -147,10 +148,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @TraceName("virtual-clusters.remaining")
     public record Remaining(int tenantServers, int systemServers, int sessions) implements Report {}
 
-    /**
-     * Every server that should run takes connections, was refused and waits, or takes too long.
-     * Told once.
-     */
+    /** Every server that should run takes connections, or was refused and waits. Told once. */
     @TraceName("virtual-clusters.settled")
     public enum Settled implements Report {
         INSTANCE
@@ -213,7 +211,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     @Override
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
-                .onMessageEquals(WaitedEnough.INSTANCE, this::onSettled)
+                .onMessageEquals(WaitedEnough.INSTANCE, this::onWaitedEnough)
                 .onMessage(Control.class, this::onControl)
                 .onMessage(ServerEvent.class, this::onServerEvent)
                 .onMessage(StartAgain.class, this::onStartAgain)
@@ -333,7 +331,8 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         Entry system = entries.get(TenantId.SYSTEM);
         if (isUp) {
             timers.cancel(WaitedEnough.INSTANCE);
-            onSettled();
+            start = Start.SETTLED;
+            listener.tell(Settled.INSTANCE);
         } else if (start == Start.READ
                 && system != null
                 && system.isServing
@@ -342,9 +341,8 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         }
     }
 
-    private Behavior<Command> onSettled() {
-        start = Start.SETTLED;
-        listener.tell(Settled.INSTANCE);
+    private Behavior<Command> onWaitedEnough() {
+        listener.tell(WaitedEnough.INSTANCE);
         return this;
     }
 

@@ -2,6 +2,9 @@ package io.biplane.storage.journal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigResolver;
+import com.typesafe.config.ConfigValue;
 
 import io.biplane.storage.chronicle.ChronicleSizing;
 
@@ -82,9 +85,12 @@ public final class PersistencePlugins {
      * @param application as it is in production, with the plugins {@code biplane.persistence.*}
      */
     public static Config simulated(String node, Config application) {
-        Config own = application
-                .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                .resolve();
+        Config reference = ConfigFactory.defaultReference();
+        // Akka's defaults stay out of the result: they would hide from a simulation what the
+        // application has said.
+        Config written = application.resolve(
+                ConfigResolveOptions.defaults().appendResolver(new Defaults(reference)));
+        Config own = written.withFallback(reference);
         Config kept = own.withOnlyPath("akka.persistence.typed");
         for (String key : List.of("event-adapters", "event-adapter-bindings")) {
             if (own.hasPath(OWN_JOURNAL + key)) {
@@ -95,7 +101,22 @@ public final class PersistencePlugins {
                         snapshotsId(node) + ".only-one-snapshot",
                         own.getValue("biplane.persistence.snapshot-store.only-one-snapshot"))
                 .withFallback(simulated(node))
-                .withFallback(own);
+                .withFallback(written);
+    }
+
+    /**
+     * Gives what a configuration refers to and does not have itself. It is the last to be asked.
+     */
+    private record Defaults(Config values) implements ConfigResolver {
+        @Override
+        public ConfigValue lookup(String path) {
+            return values.hasPath(path) ? values.getValue(path) : null;
+        }
+
+        @Override
+        public ConfigResolver withFallback(ConfigResolver fallback) {
+            return this;
+        }
     }
 
     /**

@@ -16,6 +16,7 @@ class PersistencePluginsTest {
                 biplane.persistence.journal.event-adapters.up = "shop.Upcaster"
                 biplane.persistence.journal.event-adapter-bindings { "shop.Event" = up }
                 biplane.persistence.snapshot-store.only-one-snapshot = on
+                shop.patience = 1s
                 shop.patience = ${akka.actor.creation-timeout}
                 """));
         Config journal =
@@ -31,5 +32,8 @@ class PersistencePluginsTest {
                 .as("Akka's own")
                 .isEqualTo(4096);
         assertThat(simulated.getString("shop.patience")).isEqualTo("20s");
+        assertThat(simulated.hasPath("akka.scheduler"))
+                .as("nothing that it has not said")
+                .isFalse();
     }
 }

@@ -172,7 +172,10 @@ final class AdminVerbs {
         VerbExecutor.Progress progress = firing.progress();
         run(sql.virtualCluster(), sql.statement(), sql.rows(), firing, lost -> {
             String unknown = lost.message() + "; the statement may have been carried out";
-            if (sql.rows().isPresent() || sql.refusal().isPresent()) {
+            // No fault of the timeline need be behind a 40003, so it is more than a note.
+            if (sql.rows().isPresent()
+                    || sql.refusal().isPresent()
+                    || lost.state() != SqlState.CONNECTION_FAILURE) {
                 progress.check(Outcome.UNKNOWN, firing.demand(), unknown);
             } else {
                 progress.note("step " + firing.step().id() + ": " + unknown);

@@ -102,14 +102,18 @@ public final class Forks {
                 .map(value -> ((Tree.Scalar) value).text());
     }
 
-    /** Of a range its lower end. */
-    private static Tree earliest(Tree time) {
-        return time instanceof Tree.Scalar scalar && scalar.text().contains("..")
-                ? new Tree.Scalar(
-                        scalar.text().substring(0, scalar.text().indexOf("..")).strip(),
-                        true,
-                        scalar.position())
-                : time;
+    /** The times of which the earliest is the earliest that can be drawn. */
+    private static List<Tree> earliest(Tree time) {
+        if (time.at("one_of").orElse(time) instanceof Tree.Sequence choices) {
+            return choices.items().stream()
+                    .flatMap(choice -> earliest(choice).stream())
+                    .toList();
+        }
+        if (time instanceof Tree.Scalar range && range.text().contains("..")) {
+            String from = range.text().substring(0, range.text().indexOf("..")).strip();
+            return List.of(new Tree.Scalar(from, true, range.position()));
+        }
+        return List.of(time);
     }
 
     private static boolean beginsBehind(Tree step, Fork fork) {
@@ -117,10 +121,10 @@ public final class Forks {
                 step.at(StepKeys.BETWEEN.name()).orElse(step) instanceof Tree.Sequence between
                         ? between.items().stream().findFirst()
                         : step.at(StepKeys.AT.name());
-        return first.map(Forks::earliest)
-                .flatMap(Forks::nanos)
-                .filter(at -> at >= fork.atNanos())
-                .isPresent();
+        return first.isPresent()
+                && earliest(first.get()).stream()
+                        .allMatch(time ->
+                                nanos(time).filter(at -> at >= fork.atNanos()).isPresent());
     }
 
     private static Optional<Long> nanos(Tree time) {
