@@ -73,6 +73,15 @@ final class FailoverTable {
                 && nanos >= takeover.nanos().getOrDefault(Moment.ENDED, Long.MAX_VALUE)) {
             return Optional.of(QUIESCED);
         }
+        // Its liveness may lapse though it keeps its lease, as when its stuck store has the
+        // liveness range.
+        boolean hasLapsed = takeover.kind() == LeaseKind.EPOCH
+                && takeover.nanos().containsKey(Moment.NOTICED)
+                && !takeover.nanos().containsKey(Moment.TAKEN)
+                && Published.of(Moment.ENDED, LeaseKind.EPOCH).orElseThrow().holds(nanos);
+        if (hasLapsed) {
+            return Optional.of(QUIESCED);
+        }
         return Published.of(moment, takeover.kind())
                 .filter(published ->
                         published.holdsWithSecondElection(nanos, takeover.elections(nanos)))

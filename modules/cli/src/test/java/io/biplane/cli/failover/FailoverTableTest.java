@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,25 @@ class FailoverTableTest {
         FailoverTable table = new FailoverTable();
 
         table.add(failure, kind, List.of(new Takeover(kind, 1, "r1", false, nanos, List.of())));
+
+        assertThat(table.rows().isExplained()).isEqualTo(isExplained);
+    }
+
+    /** The first row is seed 145. */
+    @ParameterizedTest
+    @CsvSource({"5347, true, true", "5347, false, false", "9000, true, false"})
+    void a_stuck_store_has_its_idle_range_elect_late_only_when_its_liveness_lapses(
+            long millis, boolean isNoticed, boolean isExplained) {
+        Map<Moment, Long> nanos = new EnumMap<>(Map.of(Moment.ELECTED, millis * 1_000_000));
+        if (isNoticed) {
+            nanos.put(Moment.NOTICED, 5_645_000_000L);
+        }
+        FailoverTable table = new FailoverTable();
+
+        table.add(
+                Failure.STUCK_ACTOR,
+                LeaseKind.EPOCH,
+                List.of(new Takeover(LeaseKind.EPOCH, 145, "r11", false, nanos, List.of())));
 
         assertThat(table.rows().isExplained()).isEqualTo(isExplained);
     }
