@@ -49,6 +49,19 @@ final class PlanSource {
             sql = settings.equals(TextSettings.DEFAULT) ? sql : settings + " " + sql;
         }
 
+        /**
+         * Whether a plan takes the kinds of values that come. A table may have been made anew, and
+         * a date is no timestamp though both are numbers.
+         */
+        boolean isSentFor(CompiledPlan compiled) {
+            List<SqlType> taken = compiled.plan().parameterTypes();
+            boolean isSame = sent.size() == taken.size();
+            for (int i = 0; isSame && i < sent.size(); i++) {
+                isSame = sent.get(i).kind().equals(taken.get(i).kind());
+            }
+            return isSame;
+        }
+
         /** The same with all placeholders declared as their values come. */
         Request asSent() {
             List<SqlType> kinds =
@@ -90,22 +103,17 @@ final class PlanSource {
     Promise<CompiledPlan> plan(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         Promise<CompiledPlan> planned = inferring(request, changedCatalog, work);
-        if (request.sent().isEmpty()) {
+        // A cached plan that fits is the rule, and whoever asks is quicker with a promise that is
+        // complete.
+        if (request.sent().isEmpty()
+                || planned.isComplete()
+                        && planned.outcome() instanceof Promise.Success<CompiledPlan> cached
+                        && request.isSentFor(cached.value())) {
             return planned;
         }
-        // A table may have been made anew, and a date is no timestamp though both are numbers.
-        return planned.flatMap(
-                compiled -> haveSameKinds(request.sent(), compiled.plan().parameterTypes())
-                        ? Promise.ready(compiled)
-                        : inferring(request.asSent(), changedCatalog, work));
-    }
-
-    private static boolean haveSameKinds(List<SqlType> some, List<SqlType> others) {
-        boolean isSame = some.size() == others.size();
-        for (int i = 0; isSame && i < some.size(); i++) {
-            isSame = some.get(i).kind().equals(others.get(i).kind());
-        }
-        return isSame;
+        return planned.flatMap(compiled -> request.isSentFor(compiled)
+                ? Promise.ready(compiled)
+                : inferring(request.asSent(), changedCatalog, work));
     }
 
     /** The plan, with the types of undeclared placeholders as the catalog has them now. */
