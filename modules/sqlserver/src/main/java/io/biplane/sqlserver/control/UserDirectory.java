@@ -53,22 +53,18 @@ public final class UserDirectory {
         });
         roles.computeIfAbsent(UserRecord.ROOT, name -> new TreeSet<>()).add(UserRecord.ADMIN);
         TreeMap<String, UserRecord> directory = new TreeMap<>();
-        directory.put(
-                UserRecord.ADMIN,
-                new UserRecord(
-                        UserRecord.ADMIN,
-                        UserRecord.NO_LOGIN,
-                        List.copyOf(roles.getOrDefault(UserRecord.ADMIN, new TreeSet<>())),
-                        closure(roles, UserRecord.ADMIN)));
+        directory.put(UserRecord.ADMIN, user(UserRecord.ADMIN, UserRecord.NO_LOGIN, roles));
         for (ScanPage.Pair row : users) {
             String name = SystemTables.userOf(tenant, row.key());
-            List<String> memberOf = List.copyOf(roles.getOrDefault(name, new TreeSet<>()));
-            directory.put(
-                    name,
-                    new UserRecord(
-                            name, RowCodec.decodeOne(row.value()), memberOf, closure(roles, name)));
+            directory.put(name, user(name, RowCodec.decodeOne(row.value()), roles));
         }
         return directory;
+    }
+
+    private static UserRecord user(
+            String name, String credential, TreeMap<String, TreeSet<String>> granted) {
+        List<String> memberOf = List.copyOf(granted.getOrDefault(name, new TreeSet<>()));
+        return new UserRecord(name, credential, memberOf, closure(granted, name));
     }
 
     /** All roles that a member belongs to, directly or through others. */
