@@ -137,20 +137,26 @@ public final class BlameCommand implements Callable<Integer> {
         List<String> words = new ArrayList<>(List.of(ShellWord.of(target)));
         if (!Files.isDirectory(target)) {
             words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
-            words.addAll(scenarioFlags.again());
-            List<KeyPath> paths = failed.choices().stream()
-                    .map(choice -> KeyPath.parse(choice.path()))
-                    .toList();
-            // Flags cannot say that one path goes before another; then all variants are replayed.
-            boolean areApart = paths.stream()
-                    .allMatch(path -> paths.stream().filter(path::meets).count() == 1);
-            failed.choices().stream()
-                    .filter(choice -> areApart)
-                    .map(choice -> "--set " + ShellWord.of(choice.path() + "=" + choice.value()))
-                    .filter(flag -> !words.contains(flag))
-                    .forEach(words::add);
+            words.addAll(failing.flags());
+            choosing(failed).stream().filter(flag -> !words.contains(flag)).forEach(words::add);
         }
         return String.join(" ", words);
+    }
+
+    /**
+     * Flags that leave this variant alone; none where paths overlap, as flags cannot say which goes
+     * first.
+     */
+    private static List<String> choosing(Variant variant) {
+        List<KeyPath> paths = variant.choices().stream()
+                .map(choice -> KeyPath.parse(choice.path()))
+                .toList();
+        if (paths.stream().anyMatch(path -> paths.stream().filter(path::meets).count() > 1)) {
+            return List.of();
+        }
+        return variant.choices().stream()
+                .map(choice -> "--set " + ShellWord.of(choice.path() + "=" + choice.value()))
+                .toList();
     }
 
     private Blaming.Means means() {

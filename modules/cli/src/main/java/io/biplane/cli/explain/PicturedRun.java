@@ -185,7 +185,7 @@ public final class PicturedRun {
                         result.findings().thresholds().stream()
                                 .filter(bound -> bound.outcome() == Outcome.BROKEN)
                                 .map(bound -> bound.threshold().text() + ": " + bound.measured()))
-                .map(text -> "broken, and no event leads to it: " + text)
+                .map(text -> "broken, with nothing to draw: " + text)
                 .toList();
     }
 

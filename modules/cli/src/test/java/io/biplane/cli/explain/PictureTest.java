@@ -281,7 +281,7 @@ class PictureTest {
                 """);
 
         assertThat(explained(run))
-                .startsWith("broken, and no event leads to it: duration < 1s")
+                .startsWith("broken, with nothing to draw: duration < 1s")
                 .doesNotContain("picture ");
     }
 
