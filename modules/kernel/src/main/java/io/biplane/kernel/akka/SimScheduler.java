@@ -27,10 +27,12 @@ public final class SimScheduler extends AbstractScheduler {
     private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 2;
 
     private final LoopProcess process;
+    private final long tickNanos;
 
     /** Called by Akka; the process is the one that boots on this thread. */
     public SimScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
         this.process = Booting.process();
+        this.tickNanos = config.getDuration("akka.scheduler.tick-duration").toNanos();
     }
 
     @Override
@@ -47,8 +49,7 @@ public final class SimScheduler extends AbstractScheduler {
             FiniteDuration interval,
             Runnable runnable,
             ExecutionContext executor) {
-        return start(
-                initialDelay.toNanos(), new Repeat(interval.toNanos(), true), runnable, executor);
+        return start(initialDelay.toNanos(), repeat(interval, true), runnable, executor);
     }
 
     @Override
@@ -57,8 +58,7 @@ public final class SimScheduler extends AbstractScheduler {
             FiniteDuration delay,
             Runnable runnable,
             ExecutionContext executor) {
-        return start(
-                initialDelay.toNanos(), new Repeat(delay.toNanos(), false), runnable, executor);
+        return start(initialDelay.toNanos(), repeat(delay, false), runnable, executor);
     }
 
     @Override
@@ -74,6 +74,11 @@ public final class SimScheduler extends AbstractScheduler {
      */
     private record Repeat(long periodNanos, boolean catchesUp) {
         static final Repeat NEVER = new Repeat(0, false);
+    }
+
+    /** Without a period Akka's own scheduler runs a task at each of its ticks. */
+    private Repeat repeat(FiniteDuration period, boolean catchesUp) {
+        return new Repeat(period.toNanos() > 0 ? period.toNanos() : tickNanos, catchesUp);
     }
 
     private Cancellable start(

@@ -153,6 +153,16 @@ class ProcessTest {
         assertThat(seen).isEmpty();
     }
 
+    @Test
+    void when_aTimerRepeatsWithoutAPeriod_then_itFiresAtEachOfAkkasTicks() {
+        n1.boot(services -> Behaviors.<String>withTimers(timers -> {
+            timers.startTimerWithFixedDelay("tick", Duration.ZERO);
+            return Actors.onText(seen::add);
+        }));
+        simulation.runUntil(35 * MS);
+        assertThat(seen).hasSize(4);
+    }
+
     record Question(String text, ActorRef<String> replyTo) {}
 
     private Behavior<Object> asker(ActorRef<Question> target) {
