@@ -86,7 +86,11 @@ final class AdminStatement {
                         return Behaviors.stopped();
                     }
                     SessionProtocol.Closed closed = (SessionProtocol.Closed) message.event();
-                    return fail(request.result(), state(closed.sqlState()), closed.message(), "");
+                    // What the session had begun may have taken effect, as when the process ends.
+                    SqlState state = closed.lastBegunRequestId() > index
+                            ? SqlState.CONNECTION_FAILURE
+                            : state(closed.sqlState());
+                    return fail(request.result(), state, closed.message(), "");
                 })
                 .build();
     }
