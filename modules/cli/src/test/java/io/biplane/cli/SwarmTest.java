@@ -773,4 +773,23 @@ class SwarmTest {
         assertThat(files("a").get("results.jsonl"))
                 .contains("--seed 2 --set 'from={ mark: busy, seed: 7 }' --swarm");
     }
+
+    @Test
+    void faults_before_the_mark_do_not_make_up_for_those_behind_it() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: a kill on each side of the mark
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 20/s, timeout: 1s } }
+                horizon: 3s
+                timeline:
+                  - { at: 500ms, kill: n3 }
+                  - { at: 1s, mark: gone }
+                  - { at: 2s, kill: n2 }
+                """);
+        Session session = session("a");
+        assertThat(run(session, "--seeds", "3..4", "--from", "gone:2", "--floor", "faults=3"))
+                .isEqualTo(3);
+        assertThat(session.out() + session.err())
+                .contains("kill took effect 2 times, the floor is 3");
+    }
 }

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /**
  * How far a run got: a run in which nothing happened holds every promise.
  *
- * @param faults how often each kind of fault took effect, by verb, over all variants
+ * @param faults how often each kind of fault took effect, by verb, over all variants; of those that
+ *     are {@link Search searched}
  * @param acknowledged operations that ended ok, of the variant that had fewest
  * @param recovery what clients had after the last fault, of the variant that had least
  * @param changes kinds of state change that any variant saw, and during which faults
@@ -84,8 +85,10 @@ public record Reach(
                 .filter(TimelineStep::disturbs)
                 .map(TimelineStep::id)
                 .collect(Collectors.toCollection(TreeSet::new));
+        long searchNanos = Search.beginsAtNanos(result.header().first());
         result.variants().stream()
                 .flatMap(Reach::effective)
+                .filter(step -> step.fromNanos() >= searchNanos)
                 .filter(step -> step.action().isFault() || disturbing.contains(step.step()))
                 .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
         TreeMap<String, Long> buggified = new TreeMap<>();

@@ -196,8 +196,10 @@ public record Swarm(
     /** How often each kind of fault that the files have took effect, by verb. */
     public Map<String, Integer> faults() {
         TreeMap<String, Integer> counts = new TreeMap<>();
-        files.forEach(
-                file -> file.verbs(TimelineStep::disturbs).forEach(verb -> counts.put(verb, 0)));
+        files.stream()
+                .flatMap(file -> file.header().scenarios().stream())
+                .flatMap(Search::faults)
+                .forEach(step -> counts.put(step.verb().name(), 0));
         runs.forEach(run -> run.reach()
                 .faults()
                 .forEach((verb, count) -> counts.merge(verb, count, Integer::sum)));
