@@ -239,9 +239,18 @@ final class SwarmDraw {
      */
     private boolean isWritten(KeyPath path) {
         String last = path.end(1);
+        if (last.equals("offset") && limitsOffsets()) {
+            return true;
+        }
         return last.equals("version")
                 ? names(file, "version") || names(file, "settings")
                 : stands(file, path.keys());
+    }
+
+    /** The offsets that are drawn fit the default limit, and need not fit another. */
+    private boolean limitsOffsets() {
+        KeyPath limit = KeyPath.parse("clocks.max_offset");
+        return stands(file, limit.keys()) || compared.stream().anyMatch(limit::meets);
     }
 
     private static boolean stands(Tree tree, List<String> keys) {

@@ -2,6 +2,7 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
@@ -92,6 +93,15 @@ final class Variants {
                         Problem.Kind.MEANING,
                         "'" + key.text() + "' cannot be compared: variants have the same seeds",
                         "run the file with --seeds");
+                continue;
+            }
+            if (path.keys().get(0).equals(ScenarioKeys.TIMELINE.name())
+                    && path.end(1).equals(StepKeys.ID.name())) {
+                context.report(
+                        key.position(),
+                        Problem.Kind.MEANING,
+                        "'" + key.text() + "' cannot be compared: variants have the same ids",
+                        "compare another key of the step");
                 continue;
             }
             if (paths.get(i).set(file, key).isEmpty()) {

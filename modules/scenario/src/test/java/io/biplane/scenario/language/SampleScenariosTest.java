@@ -94,6 +94,17 @@ class SampleScenariosTest {
                 .isEqualTo(withoutMarks(original.scenarios(2)));
     }
 
+    @Test
+    void when_aTextHasWhatYamlTakesOnlyEscaped_then_theCopyCanBeRead() throws Exception {
+        ScenarioFile odd = ScenarioFile.parse(
+                "odd.yaml",
+                "scenario: \"\\uFFFE \\ud800 \\U0001F600\"\nhorizon: 1s\nclusters: { e: { nodes: 3 } }\n",
+                Overrides.NONE);
+        assertThat(withoutMarks(ScenarioFile.parse("odd.yaml", odd.expanded(1), Overrides.NONE)
+                        .scenarios(1)))
+                .isEqualTo(withoutMarks(odd.scenarios(1)));
+    }
+
     private static String withoutMarks(List<Scenario> scenarios) {
         return scenarios.toString().replaceAll("position=[^\\s,\\]]*", "");
     }

@@ -89,6 +89,23 @@ final class SwarmDrawTest {
         assertThat(offsets).containsExactly(5_000_000L, 7_000_000L);
     }
 
+    @Test
+    void no_offset_is_drawn_beside_a_limit_of_the_file() throws Exception {
+        for (String limit : List.of(
+                "clocks: { max_offset: 50ms }", "compare: { clocks.max_offset: [50ms, 1s] }")) {
+            Set<Long> offsets = new TreeSet<>();
+            for (long seed = 1; seed <= 10; seed++) {
+                offsets.add(file(limit)
+                        .scenarios(seed)
+                        .get(0)
+                        .environment()
+                        .clocks()
+                        .offsetNanosMax());
+            }
+            assertThat(offsets).as(limit).hasSize(1);
+        }
+    }
+
     /**
      * What one run had can be had again with a small change, whatever the run's own seed is. Seen
      * to fail when the run's own seed decides what is drawn anew, and with no later seed asked.

@@ -89,21 +89,26 @@ public final class TreeWriter {
 
     private static String quoted(String text) {
         StringBuilder out = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        for (int c : text.codePoints().toArray()) {
             switch (c) {
                 case '"' -> out.append("\\\"");
                 case '\\' -> out.append("\\\\");
                 case '\n' -> out.append("\\n");
                 case '\t' -> out.append("\\t");
                 case '\r' -> out.append("\\r");
-                default ->
-                    out.append(
-                            Character.isISOControl(c)
-                                    ? String.format(Locale.ROOT, "\\x%02x", (int) c)
-                                    : String.valueOf(c));
+                default -> out.append(printable(c));
             }
         }
         return out.append('"').toString();
+    }
+
+    /** Source: YAML 1.2, §5.1. */
+    private static String printable(int c) {
+        if (Character.isISOControl(c)) {
+            return String.format(Locale.ROOT, "\\x%02x", c);
+        }
+        boolean isNoCharacter =
+                c == 0xFFFE || c == 0xFFFF || Character.getType(c) == Character.SURROGATE;
+        return isNoCharacter ? String.format(Locale.ROOT, "\\u%04x", c) : Character.toString(c);
     }
 }
