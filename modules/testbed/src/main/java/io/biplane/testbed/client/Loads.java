@@ -18,6 +18,7 @@ import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
+import io.biplane.testbed.workload.Workload;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +55,8 @@ public final class Loads {
      */
     private static final long HEARING_NANOS = 1_000_000L;
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$([0-9]+)");
+    /** Quoted texts and names are found too, to be passed over. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("'[^']*'|\"[^\"]*\"|\\$([0-9]+)");
 
     private final SimClusters clusters;
     private final Simulation simulation;
@@ -195,9 +198,14 @@ public final class Loads {
         String address = addressOf(config);
         Statements statements = new Statements(clusterOf(config));
         config.workload().schema().forEach(sql -> statements.must(address, sql));
-        config.workload()
-                .initialRows()
-                .forEach(operation -> statements.must(address, inlined(operation.first())));
+        for (ClientOperation operation : config.workload().initialRows()) {
+            StatementResult result = statements.must(address, inlined(operation.first()));
+            if (result.isSuccess() && observed(operation, result).isEmpty()) {
+                throw new SetUpFailed(
+                        "'" + operation.f()
+                                + "' of initialRows has more than one statement; make an operation of each");
+            }
+        }
     }
 
     /**
@@ -334,33 +342,46 @@ public final class Loads {
         recorder.close(simulation.nowNanos() - zeroNanos);
         for (Load load : loads.values()) {
             long process = history.newProcess();
-            for (ClientOperation operation : load.config().workload().finalReads()) {
-                read(load.config(), process, operation);
+            Workload workload = load.config().workload();
+            for (ClientOperation operation : workload.finalReads()) {
+                boolean hasRows = read(load.config(), process, operation);
+                if (!hasRows && workload.readsInPages()) {
+                    break;
+                }
             }
         }
     }
 
-    private void read(LoadConfig load, long process, ClientOperation operation) {
+    /** Returns whether rows came. */
+    private boolean read(LoadConfig load, long process, ClientOperation operation) {
         append(load, process, operation, HistoryEvent.Type.INVOKE, operation.invoked(), "");
         StatementResult result =
                 new Statements(clusterOf(load)).run(addressOf(load), inlined(operation.first()));
         if (result.isSuccess()) {
-            Step end = operation.first().then().apply(Statements.rows(result));
-            if (!(end instanceof Step.Result observed)) {
-                throw new IllegalArgumentException(
-                        "final read '" + operation.f() + "' has more than one statement");
-            }
-            append(load, process, operation, HistoryEvent.Type.OK, observed.value(), "");
+            Object value = observed(operation, result)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "final read '" + operation.f() + "' has more than one statement"))
+                    .value();
+            append(load, process, operation, HistoryEvent.Type.OK, value, "");
+            return !result.rows().isEmpty();
+        }
+        SqlError refusal = result.error().orElseThrow();
+        Object answer = operation.refusals().get(refusal.code());
+        if (answer != null) {
+            append(load, process, operation, HistoryEvent.Type.OK, answer, "");
         } else {
-            SqlError refusal = result.error().orElseThrow();
-            Object answer = operation.refusals().get(refusal.code());
-            if (answer != null) {
-                append(load, process, operation, HistoryEvent.Type.OK, answer, "");
-                return;
-            }
             String error = refusal.code() + " " + refusal.message();
             append(load, process, operation, HistoryEvent.Type.FAIL, operation.invoked(), error);
         }
+        return false;
+    }
+
+    /** What an operation makes of the result of its statement; empty if another follows. */
+    private static Optional<Step.Result> observed(
+            ClientOperation operation, StatementResult result) {
+        return operation.first().then().apply(Statements.rows(result)) instanceof Step.Result end
+                ? Optional.of(end)
+                : Optional.empty();
     }
 
     private void append(
@@ -388,13 +409,23 @@ public final class Loads {
     private static String inlined(Step.Statement statement) {
         return PLACEHOLDER
                 .matcher(statement.sql())
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        literal(statement.params().get(Integer.parseInt(found.group(1)) - 1))));
+                .replaceAll(found -> Matcher.quoteReplacement(valueOf(found, statement.params())));
+    }
+
+    /** A placeholder without a value stays, and the server refuses it. */
+    private static String valueOf(MatchResult found, List<Object> params) {
+        int number = found.group(1) == null ? 0 : Integer.parseInt(found.group(1));
+        return number < 1 || number > params.size()
+                ? found.group()
+                : literal(params.get(number - 1));
     }
 
     private static String literal(Object value) {
-        return value instanceof String text
-                ? "'" + text.replace("'", "''") + "'"
-                : String.valueOf(value);
+        if (value instanceof String text) {
+            return "'" + text.replace("'", "''") + "'";
+        }
+        // Behind a minus another one would begin a comment.
+        String written = String.valueOf(value);
+        return written.startsWith("-") ? "(" + written + ")" : written;
     }
 }

@@ -23,13 +23,14 @@ public final class Statements {
     /**
      * Runs a statement that has to succeed.
      *
+     * @return its result; a refusal if an earlier try was carried out
      * @throws SetUpFailed when nobody answers, or it is refused
      */
-    public void must(String virtualCluster, String sql) {
+    public StatementResult must(String virtualCluster, String sql) {
         Ran ran = tryOut(virtualCluster, sql);
         StatementResult result = ran.result();
         if (result.isSuccess() || ran.isRepeated() && isDoneAlready(result)) {
-            return;
+            return result;
         }
         String failure = sql + ": " + result.error().orElseThrow();
         throw new SetUpFailed(

@@ -35,6 +35,12 @@ public final class LoadChecks {
         List<HistoryEvent> events = history.stream()
                 .filter(event -> event.load().equals(load.name()))
                 .toList();
+        Finding found = judge(check, load, events);
+        // A checker of one's own decides itself what a failed read means.
+        return check.ownClass().isPresent() ? found : HistoryChecks.toTheEnd(events, found);
+    }
+
+    private static Finding judge(Check check, LoadSpec load, List<HistoryEvent> events) {
         return switch (check.kind()) {
             case NO_LOST_WRITES -> noLostWrites(load, events);
             case BANK_TOTAL ->
@@ -42,14 +48,11 @@ public final class LoadChecks {
                         events, bank(load).options().accounts(), bank(load).total());
             case SPAN_COUNTS -> SpanCounts.check(events);
             case ROWS_CONSISTENT ->
-                HistoryChecks.toTheEnd(
-                        events,
-                        RecordsCheck.check(
-                                events,
-                                ((RecordsWorkload) Translation.load(load).workload()).keys()));
+                RecordsCheck.check(
+                        events, ((RecordsWorkload) Translation.load(load).workload()).keys());
             case LINEARIZABLE ->
                 load.workload().kind() == WorkloadSpec.Kind.APPEND
-                        ? HistoryChecks.toTheEnd(events, Isolation.linearizable(events))
+                        ? Isolation.linearizable(events)
                         : Linearizability.ofKv(events);
             case SERIALIZABLE -> Isolation.serializable(events);
             case OWN -> OwnClass.check(check.ownClass().orElseThrow(), events);

@@ -218,7 +218,13 @@ public final class HistoryChecks {
         open.values().forEach(event -> doubtful.add((Map<?, ?>) event.value()));
         for (Object row : read.rows().get()) {
             List<?> pair = (List<?>) row;
-            balances[(int) (long) (Long) pair.get(0)] -= (Long) pair.get(1);
+            long account = (Long) pair.get(0);
+            if (account < 0 || account >= accounts) {
+                return Finding.broken(
+                        "the end shows account " + account + ", which nobody made",
+                        read.askedAtNanos());
+            }
+            balances[(int) account] -= (Long) pair.get(1);
         }
         return explain(balances, doubtful, acknowledged, read.askedAtNanos());
     }
@@ -230,7 +236,9 @@ public final class HistoryChecks {
                     doubtful.size() + " transfers of unknown outcome are too many to try");
         }
         if (explainable(missing, doubtful, 0)) {
-            return Finding.held(acknowledged + " acknowledged transfers in the final balances");
+            return acknowledged == 0
+                    ? Finding.unknown("no transfer was acknowledged")
+                    : Finding.held(acknowledged + " acknowledged transfers in the final balances");
         }
         for (int account = 0; account < missing.length; account++) {
             if (missing[account] != 0) {

@@ -113,8 +113,16 @@ public record ClientOperation(
                 : new Step.Statement(COMMIT, List.of(), rows -> step);
     }
 
-    /** The same transaction, which its client runs again when it is told to (40001). */
+    /**
+     * The same transaction, which its client runs again when it is told to (40001).
+     *
+     * @throws IllegalStateException if it is no transaction: a part might take effect twice
+     */
     public ClientOperation retried() {
+        if (!isTransaction()) {
+            throw new IllegalStateException("'" + f + "' is no transaction and cannot be retried;"
+                    + " make it with ClientOperation.transaction");
+        }
         return new ClientOperation(f, writes, invoked, Unit.RETRIED_TRANSACTION, first, refusals);
     }
 

@@ -18,6 +18,9 @@ public final class KvWorkload implements Workload {
     /** Rows one final read fetches. Our choice: small enough to be one message. */
     private static final int FINAL_READ_ROWS = 500;
 
+    /** And its bytes. Our choice: well within the memory that a statement may have. */
+    private static final int FINAL_READ_BYTES = 8 << 20;
+
     private final Options options;
     /** As SQL has it. */
     private final String table;
@@ -88,14 +91,19 @@ public final class KvWorkload implements Workload {
 
     @Override
     public List<ClientOperation> finalReads() {
-        String sql =
-                "SELECT k, v FROM " + table + " ORDER BY k LIMIT " + FINAL_READ_ROWS + " OFFSET $1";
+        int rows = Math.max(1, Math.min(FINAL_READ_ROWS, FINAL_READ_BYTES / options.blockBytes));
+        String sql = "SELECT k, v FROM " + table + " ORDER BY k LIMIT " + rows + " OFFSET $1";
         List<ClientOperation> reads = new ArrayList<>();
-        for (long offset = 0; offset < options.keys; offset += FINAL_READ_ROWS) {
+        for (long offset = 0; offset < options.keys; offset += rows) {
             reads.add(ClientOperation.read(
                     "read-final", sql, List.of(offset), offset, this::finalRows));
         }
         return reads;
+    }
+
+    @Override
+    public boolean readsInPages() {
+        return true;
     }
 
     private ClientOperation read(long key, int statement) {

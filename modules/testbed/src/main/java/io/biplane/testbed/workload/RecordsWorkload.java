@@ -28,7 +28,6 @@ public final class RecordsWorkload implements Workload {
     private static final int STRETCH_MAX = 5;
 
     private static final String UNIQUE_VIOLATION = "23505";
-    private static final String SERIALIZATION_FAILURE = "40001";
     private static final String UNDEFINED_TABLE = "42P01";
     /** What Biplane answers to who makes an index of a table with rows. */
     private static final String NOT_SUPPORTED = "0A000";
@@ -179,16 +178,15 @@ public final class RecordsWorkload implements Workload {
     /** Rows with a label, through the index, and then all rows by their keys: of one instant. */
     private ClientOperation lookUp(String label) {
         return ClientOperation.transaction(
-                        "lookup",
-                        label,
-                        new Step.Statement(
-                                select + "label = $1",
-                                List.of(label),
-                                found -> new Step.Statement(
-                                        select + "id >= $1",
-                                        List.of(Long.MIN_VALUE),
-                                        all -> new Step.Result(List.of(label, found, all)))))
-                .unless(SERIALIZATION_FAILURE, List.of());
+                "lookup",
+                label,
+                new Step.Statement(
+                        select + "label = $1",
+                        List.of(label),
+                        found -> new Step.Statement(
+                                select + "id >= $1",
+                                List.of(Long.MIN_VALUE),
+                                all -> new Step.Result(List.of(label, found, all)))));
     }
 
     private ClientOperation insert(long key, String value) {
@@ -249,14 +247,12 @@ public final class RecordsWorkload implements Workload {
                         left -> left.isEmpty()
                                 ? insert
                                 : new Step.Result(List.of(first, last, value, left, List.of()))));
-        return ClientOperation.transaction("replace", List.of(first, last, value), delete)
-                .unless(SERIALIZATION_FAILURE, List.of());
+        return ClientOperation.transaction("replace", List.of(first, last, value), delete);
     }
 
     /** Another table of the same name, without rows, in one transaction. */
     private ClientOperation replaceAtOnce() {
-        return ClientOperation.transaction("ddl", "table", dropping(created(0, DONE)))
-                .unless(SERIALIZATION_FAILURE, List.of());
+        return ClientOperation.transaction("ddl", "table", dropping(created(0, DONE)));
     }
 
     /**

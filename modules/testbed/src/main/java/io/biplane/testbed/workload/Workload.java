@@ -47,4 +47,12 @@ public interface Workload {
     default List<ClientOperation> finalReads() {
         return List.of();
     }
+
+    /**
+     * Whether the final reads are the pages of one query, in order. None is read behind one that is
+     * empty or fails.
+     */
+    default boolean readsInPages() {
+        return false;
+    }
 }

@@ -22,7 +22,9 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
 
     @Override
     public List<ClientOperation> initialRows() {
-        return ask("initialRows", workload::initialRows);
+        return ask("initialRows", workload::initialRows).stream()
+                .map(this::watched)
+                .toList();
     }
 
     @Override
@@ -67,6 +69,11 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         return ask("finalReads", workload::finalReads).stream()
                 .map(this::watched)
                 .toList();
+    }
+
+    @Override
+    public boolean readsInPages() {
+        return ask("readsInPages", workload::readsInPages);
     }
 
     private <T> T ask(String what, Supplier<T> answer) {

@@ -92,6 +92,26 @@ class OwnClassTest {
         }
     }
 
+    /** Its set-up and final read have what looks like a placeholder, and a minus before one. */
+    static class Signed extends Together {
+        @Override
+        public List<ClientOperation> initialRows() {
+            return List.of(ClientOperation.write(
+                    "insert",
+                    "INSERT INTO numbers VALUES (length('$5') - 1, -5-$1\n)",
+                    List.of(-5),
+                    0L));
+        }
+    }
+
+    static class FilledInATransaction extends Together {
+        @Override
+        public List<ClientOperation> initialRows() {
+            return List.of(ClientOperation.transaction(
+                    "fill", 0L, super.initialRows().get(0).first()));
+        }
+    }
+
     /** What was acknowledged is in the total, and no more than was asked for. */
     static class Counted implements HistoryChecker {
         @Override
@@ -119,6 +139,10 @@ class OwnClassTest {
     }
 
     private static String run(Class<?> workload, String check) throws Exception {
+        return run(workload, check, "Counted");
+    }
+
+    private static String run(Class<?> workload, String check, String asked) throws Exception {
         ScenarioFile file = ScenarioFile.parse(
                 "counters.yaml",
                 SCENARIO.formatted(workload.getName(), check + Counted.class.getName()),
@@ -131,7 +155,7 @@ class OwnClassTest {
                                 () -> false),
                         RunObserver.NONE);
         return result.variants().get(0).findings().checks().stream()
-                .filter(found -> found.name().contains("Counted"))
+                .filter(found -> found.name().contains(asked))
                 .map(found -> found.name() + " " + found.outcome() + " " + found.detail())
                 .findFirst()
                 .orElseThrow();
@@ -161,6 +185,19 @@ class OwnClassTest {
         String again = run(Retried.class, "");
         assertThat(again).matches("Counted\\(counter\\) HELD [0-9]+ acknowledged, .*");
         assertThat(acknowledged(again)).isGreaterThan(acknowledged(once));
+    }
+
+    @Test
+    void what_is_no_transaction_cannot_be_retried() {
+        assertThatThrownBy(ClientOperation.oneByOne("add", 1L, Adding.add())::retried)
+                .hasMessageStartingWith("'add' is no transaction");
+    }
+
+    @Test
+    void initial_rows_are_put_in_as_written_or_refused() throws Exception {
+        assertThat(run(Signed.class, "")).startsWith("Counted(counter) HELD ");
+        assertThat(run(FilledInATransaction.class, "", "set_up"))
+                .contains("'fill' of initialRows has more than one statement");
     }
 
     private static int acknowledged(String told) {
