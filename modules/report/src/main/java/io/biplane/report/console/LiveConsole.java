@@ -143,9 +143,11 @@ public final class LiveConsole implements RunObserver {
     }
 
     private static String describe(ClusterSpec cluster, String separator) {
+        int spare = cluster.nodes().size() - cluster.founders().size();
         return String.join(
                 separator,
-                cluster.nodes().size() + " nodes",
+                cluster.founders().size() + " nodes"
+                        + (spare == 0 ? "" : " and " + spare + " spare"),
                 "v" + cluster.version(),
                 cluster.virtualClusters().stream()
                         .map(VirtualClusterSpec::name)

@@ -72,7 +72,7 @@ public final class CsvReport implements ReportWriter {
                 String of = total.load() + "." + total.operation() + ".";
                 count(phase, of + "operations", total.ok());
                 count(phase, of + "errors", total.errors());
-                if (total.ok() > 0) {
+                if (total.response().count() > 0) {
                     duration(phase, of + "p50", total.response().p50Nanos());
                     duration(phase, of + "p99", total.response().p99Nanos());
                     duration(phase, of + "max", total.response().maxNanos());

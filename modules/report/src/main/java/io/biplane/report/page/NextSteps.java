@@ -53,10 +53,10 @@ final class NextSteps {
         moment().ifPresent(at -> {
             double from = at / 1e9;
             command(
-                    "What was wrong at its worst moment, in words",
+                    "What was wrong at its worst moment, in words (in the folder of this page)",
                     String.format(
                             Locale.ROOT,
-                            "biplane explain store/latest --at %.3fs",
+                            "biplane explain . --at %.3fs",
                             Math.ceil(at / 1e6) / 1e3)); // earlier it had not begun
             command(
                     "Every event from that moment on",
@@ -71,8 +71,8 @@ final class NextSteps {
         if (result.variants().stream()
                 .anyMatch(variant -> variant.course().faults().size() > 1)) {
             command(
-                    "Every message around another step",
-                    "biplane report store/latest --format svg --messages STEP");
+                    "Every message around another step (in the folder of this page)",
+                    "biplane report . --format svg --messages STEP");
         }
     }
 

@@ -170,6 +170,7 @@ final class Story {
             if (sample.ending() != RawSample.Ending.OK
                     || sample.dueAtNanos() < from
                     || sample.dueAtNanos() > until
+                    || isOverBefore(sample, step)
                     || isOfLaterStep(sample, step)) {
                 continue;
             }
@@ -202,8 +203,13 @@ final class Story {
     private boolean isOfLaterStep(RawSample sample, FaultWindow step) {
         return variant.course().faults().stream()
                 .anyMatch(other -> other.fromNanos() > step.fromNanos()
+                        && !isOverBefore(sample, other)
                         && sample.dueAtNanos() >= other.fromNanos() - BEFORE_STEP_NANOS
                         && sample.dueAtNanos() <= endOf(other) + BEFORE_STEP_NANOS);
+    }
+
+    private static boolean isOverBefore(RawSample sample, FaultWindow step) {
+        return sample.doneAtNanos() <= step.fromNanos();
     }
 
     private long endOf(FaultWindow step) {

@@ -1,9 +1,11 @@
 package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
+import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,16 +15,19 @@ import java.util.Map;
  * variant, one panel an operation.
  */
 public final class ComparePicture extends OperationPanels {
-    /** Of the lines, in order. */
-    static final List<String> COLOURS =
-            List.of("#0967d2", "#d9730d", "#2f9e44", "#8719e0", "#52606d");
+    /** Of the lines, in order; as many as a file may have variants. */
+    static final List<String> COLOURS = List.of(
+            "#0967d2", "#d9730d", "#2f9e44", "#8719e0", "#52606d", "#cf1124", "#0e8f9e", "#8d6708");
     /** Widths and dashes, so that they are told apart without colour too. */
     private static final List<String> DASHES = List.of(
             "stroke-width=\"2.4\"",
             "stroke-width=\"2\" stroke-dasharray=\"7 3\"",
             "stroke-width=\"2\" stroke-dasharray=\"2 3\"",
             "stroke-width=\"2\" stroke-dasharray=\"9 3 2 3\"",
-            "stroke-width=\"2\" stroke-dasharray=\"14 4\"");
+            "stroke-width=\"2\" stroke-dasharray=\"14 4\"",
+            "stroke-width=\"1.2\"",
+            "stroke-width=\"3\" stroke-dasharray=\"4 4\"",
+            "stroke-width=\"2\" stroke-dasharray=\"9 3 2 3 2 3\"");
 
     private static final double SLOWEST_OF_A_HUNDRED = 99;
 
@@ -32,7 +37,7 @@ public final class ComparePicture extends OperationPanels {
     private ComparePicture(List<VariantResult> compared, TimeAxis axis) {
         super(compared.get(0), axis);
         this.compared = compared;
-        this.scale = LogScale.ofAll(compared, PANEL);
+        this.scale = LogScale.ofAnswers(compared, PANEL);
     }
 
     /** Draws all variants; the bands are those of the first. */
@@ -83,18 +88,40 @@ public final class ComparePicture extends OperationPanels {
     }
 
     @Override
-    void legend(double xOfFirst, double y) {
-        double x = xOfFirst;
-        for (int i = 0; i < compared.size(); i++) {
-            String label = compared.get(i).variant().label();
-            double width = 36 + Lettering.PLAIN.width(label) + 18;
-            if (x + width > TimeAxis.WIDTH) {
-                svg.label(x, y, "and " + (compared.size() - i) + " more", Lettering.PALE);
-                return;
+    int legendRows() {
+        return legendPlaces().get(compared.size() - 1).row() + 1;
+    }
+
+    private record Place(double x, int row) {}
+
+    private List<Place> legendPlaces() {
+        List<Place> places = new ArrayList<>();
+        Place next = new Place(TimeAxis.LEFT, 0);
+        for (VariantResult one : compared) {
+            double width = 36 + Lettering.PLAIN.width(one.variant().label()) + 18;
+            if (next.x() > TimeAxis.LEFT && next.x() + width > TimeAxis.WIDTH) {
+                next = new Place(TimeAxis.LEFT, next.row() + 1);
             }
+            places.add(next);
+            next = new Place(next.x() + width, next.row());
+        }
+        return places;
+    }
+
+    @Override
+    void legend(double left, double top) {
+        List<Place> places = legendPlaces();
+        double y = top;
+        for (int i = 0; i < compared.size(); i++) {
+            double x = places.get(i).x();
+            y = top + places.get(i).row() * LEGEND_ROW;
             svg.line(x, y - 4, x + 30, y - 4, line(i));
-            svg.label(x + 36, y, label, Lettering.PLAIN);
-            x += width;
+            String label = compared.get(i).variant().label();
+            svg.label(
+                    x + 36,
+                    y,
+                    Svg.cut(label, TimeAxis.WIDTH - x - 36, Lettering.PLAIN),
+                    Lettering.PLAIN);
         }
         String whose = "steps as in " + compared.get(0).variant().label();
         svg.labelWhereFree(TimeAxis.WIDTH - TimeAxis.RIGHT, y, whose, Lettering.PALE.ending());

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * What clients felt of an operation, second by second: latencies and errors of what was
@@ -14,6 +15,8 @@ import java.util.TreeMap;
  * is answered.
  */
 final class FeltSeconds {
+    private static final Pattern LONE_POINT = Pattern.compile("M[^ML]++(?!L)");
+
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private FeltSeconds() {}
@@ -86,6 +89,11 @@ final class FeltSeconds {
                 reached = second.fromNanos() + SECOND_NANOS;
             }
         }
-        return points.toString();
+        return withLonePoints(points);
+    }
+
+    /** A point without a neighbour is no line, and would not be seen: it gets a short one. */
+    static String withLonePoints(CharSequence path) {
+        return LONE_POINT.matcher(path).replaceAll("$0m-3 0h6");
     }
 }

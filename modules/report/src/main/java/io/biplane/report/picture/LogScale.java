@@ -7,6 +7,7 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** A logarithmic scale of milliseconds for one panel: the same distance is the same factor. */
 final class LogScale {
@@ -32,11 +33,21 @@ final class LogScale {
         this.height = height;
     }
 
-    /** One scale for every operation of all variants, so that their panels can be compared. */
+    /** One scale for every answer of all variants, so that their panels can be compared. */
+    static LogScale ofAnswers(List<VariantResult> compared, double height) {
+        return of(compared, sample -> sample.ending() == RawSample.Ending.OK, height);
+    }
+
+    /** The same for all operations: those that failed may have taken longest. */
     static LogScale ofAll(List<VariantResult> compared, double height) {
+        return of(compared, sample -> true, height);
+    }
+
+    private static LogScale of(
+            List<VariantResult> compared, Predicate<RawSample> isDrawn, double height) {
         long[] sorted = compared.stream()
                 .flatMap(variant -> variant.details().operations().stream())
-                .filter(sample -> sample.ending() == RawSample.Ending.OK)
+                .filter(isDrawn)
                 .mapToLong(RawSample::responseNanos)
                 .sorted()
                 .toArray();

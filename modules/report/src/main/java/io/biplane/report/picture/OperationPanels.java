@@ -20,6 +20,9 @@ abstract class OperationPanels {
     private static final double GAP = 16;
     private static final double LEGEND = 24;
 
+    /** Height of each further row of the legend. */
+    static final double LEGEND_ROW = 18;
+
     final VariantResult variant;
     final TimeAxis axis;
     final Svg svg = new Svg();
@@ -34,6 +37,10 @@ abstract class OperationPanels {
 
     /** Draws signs and their words, from the left. */
     abstract void legend(double x, double y);
+
+    int legendRows() {
+        return 1;
+    }
 
     /** What gets a panel. */
     List<OperationTotal> operations() {
@@ -53,7 +60,8 @@ abstract class OperationPanels {
     /** The whole picture. */
     final String drawPanels(String title) {
         legend(TimeAxis.LEFT, 15);
-        double top = LEGEND + axis.bandLabels(svg, variant.course().faults(), LEGEND);
+        double legend = LEGEND + (legendRows() - 1) * LEGEND_ROW;
+        double top = legend + axis.bandLabels(svg, variant.course().faults(), legend);
         if (operations().isEmpty()) {
             svg.label(TimeAxis.LEFT, top + 20, "no operation ended", Lettering.PALE);
             top += PANEL / 2;
@@ -63,9 +71,17 @@ abstract class OperationPanels {
             axis.grid(svg, top, bottom);
             axis.bands(svg, variant.course().faults(), top, bottom);
             double width = TimeAxis.LEFT - 56;
-            name(top + 12, operation.load() + " " + operation.operation(), width, Lettering.BOLD);
-            name(top + 28, operation.virtualCluster(), width, Lettering.PALE);
-            name(top + 44, unit(), width, Lettering.PALE);
+            double y = top + 12;
+            String whole = operation.load() + " " + operation.operation();
+            if (Lettering.BOLD.width(whole) <= width) {
+                name(y, whole, width, Lettering.BOLD);
+            } else {
+                name(y, operation.load(), width, Lettering.BOLD);
+                y += 16;
+                name(y, operation.operation(), width, Lettering.BOLD);
+            }
+            name(y + 16, operation.virtualCluster(), width, Lettering.PALE);
+            name(y + 32, unit(), width, Lettering.PALE);
             panel(operation, top);
             top = bottom + GAP;
         }

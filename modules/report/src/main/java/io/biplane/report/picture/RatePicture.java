@@ -101,7 +101,7 @@ public final class RatePicture extends OperationPanels {
         }
         if (any) {
             svg.path(
-                    points.toString(),
+                    FeltSeconds.withLonePoints(points),
                     "fill=\"none\" stroke=\"" + colour + "\" stroke-width=\"1.5\""
                             + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\""),
                     "");

@@ -149,6 +149,18 @@ final class StoryTest {
     }
 
     @Test
+    void what_is_answered_before_a_step_is_not_told_of_it() {
+        for (int i = 0; i < 190; i++) {
+            operation(i * 100L, i == 80 ? 40 : 2, RawSample.Ending.OK);
+        }
+        List<FaultWindow> steps = List.of(
+                step("crash", "kill n2", 7_900, 8_050),
+                step("apart", "partition n1 | n9", 8_100, 9_000));
+
+        assertThat(story(steps, List.of()).get(1)).startsWith("clients: kv: up to 40 ms");
+    }
+
+    @Test
     void a_step_that_nobody_felt_is_one_sentence() {
         for (int i = 0; i < 190; i++) {
             operation(i * 100L, 2, RawSample.Ending.OK);
