@@ -2,6 +2,7 @@
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0 http://maven.apache.org/xsd/assembly-component-2.2.0.xsd">
   <files>
     <file><source>../../biplane</source><fileMode>0755</fileMode></file>
+    <file><source>../../README.md</source></file>
     <file><source>../../LICENSE</source></file>
     <file><source>../../NOTICE</source></file>
   </files>

@@ -109,7 +109,7 @@ class LauncherTest {
         Process process = process(Map.of(), "mutants").start();
         String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(70);
-        assertThat(text).contains("mutants changes the sources, and there are none in ");
+        assertThat(text).contains("mutants needs the sources, and there are none in ");
     }
 
     /** The virtual machine refuses two collectors, wherever the second one comes from. */

@@ -49,6 +49,7 @@ class ArchiveTest {
         List<String> promised = new ArrayList<>(List.of(
                 "LICENSE",
                 "NOTICE",
+                "README.md",
                 "biplane",
                 "docs",
                 "examples",
