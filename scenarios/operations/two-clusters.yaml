@@ -2,8 +2,7 @@
 scenario: two clusters, and what happens to one is nothing to the other
 description: >-
   Clusters east and west stand in the same region, and their nodes, virtual clusters and ranges have the same names and
-  numbers. They are cut off from each other, and nobody notices; then east loses a leaseholder, which its own clients feel and
-  those of west do not.
+  numbers. East loses a leaseholder, which its own clients feel and those of west do not.
 
 clusters:
   east:
@@ -26,10 +25,6 @@ load:
   reports: { cluster: west, workload: kv, clients: 4, rate: 40/s, read_percent: 50, keys: 100 }
 
 timeline:
-  - at: 5s
-    id: apart
-    partition: [east.all_nodes, west.all_nodes]
-    for: 30s
   - at: 10s
     id: outage
     kill: leaseholder(east.main.orders)

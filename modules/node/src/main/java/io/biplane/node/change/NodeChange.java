@@ -41,7 +41,7 @@ public sealed interface NodeChange extends StateChange {
 
         @Override
         public List<Field> fields() {
-            return Field.listOf("node", node, "cluster", cluster);
+            return Field.listOf("node", node, "cluster_id", cluster);
         }
     }
 

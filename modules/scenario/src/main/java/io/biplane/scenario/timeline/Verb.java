@@ -54,4 +54,11 @@ public sealed interface Verb
                         between,
                         names.stream().map(side -> String.join(",", side)).toList());
     }
+
+    /** Whether it changes which machines have nodes of a cluster. */
+    default boolean changesMembers() {
+        return this instanceof ProcessVerb.AddNode
+                || this instanceof ProcessVerb.MoveNode
+                || this instanceof AdminVerb.Decommission;
+    }
 }

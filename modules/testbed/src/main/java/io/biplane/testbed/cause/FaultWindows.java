@@ -66,12 +66,14 @@ record FaultWindows(List<FaultWindow> steps) {
      * names the virtual cluster.
      */
     Optional<Cause> statement(long stoppedAtNanos, String server) {
-        Pattern own = Pattern.compile(
-                "(?i)[\\s'\"]" + Pattern.quote(server.substring(server.indexOf('.') + 1)) + "\\W+"
-                        + STOP_SERVICE.pattern());
+        String cluster = server.substring(0, server.indexOf('.') + 1);
+        Pattern own =
+                Pattern.compile("(?i)[\\s'\"]" + Pattern.quote(server.substring(cluster.length()))
+                        + "\\W+" + STOP_SERVICE.pattern());
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
                         && STOP_SERVICE.matcher(step.label()).find()
+                        && step.label().contains(" in " + cluster)
                         && step.fromNanos() <= stoppedAtNanos
                         && step.fromNanos() >= stoppedAtNanos - STOPPING_NANOS_MAX)
                 .max(Comparator.comparing(

@@ -1,11 +1,15 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.base.id.RangeId;
+import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.node.change.NodeChange;
+import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** On which machines the ranges of a run had their voters, over time. */
@@ -14,18 +18,26 @@ public final class Voters {
 
     private record Placed(long atNanos, String id, String range, List<String> hosts) {}
 
-    /**
-     * Takes a range's replicas from then on, in order of time. While they change, the voters that
-     * were count.
-     *
-     * @param range its id, with the name of its cluster where there are several
-     * @param hosts what people call the machine of a replica
-     */
-    public void place(
-            long atNanos,
-            String range,
-            List<ReplicaDescriptor> replicas,
-            Function<ReplicaDescriptor, String> hosts) {
+    /** Takes where the replicas of a cluster are at the run's zero. */
+    public void begin(SimCluster cluster) {
+        cluster.ranges().forEach(range -> place(0, cluster, range.id(), range.replicas()));
+    }
+
+    /** Follows what happens in a cluster, in order of time. */
+    public void change(long atNanos, SimCluster cluster, StateChange change) {
+        if (change instanceof KvServerChange.ReplicasChanged changed) {
+            place(atNanos, cluster, changed.range(), changed.replicas());
+        } else if (change instanceof NodeChange.NodeMoved moved) {
+            cluster.ranges().stream()
+                    .filter(range -> range.isOn(moved.node()))
+                    .forEach(range -> place(atNanos, cluster, range.id(), range.replicas()));
+        }
+    }
+
+    /** While replicas change, the voters that were count. */
+    private void place(
+            long atNanos, SimCluster cluster, RangeId id, List<ReplicaDescriptor> replicas) {
+        String range = cluster.fullName(id.toString());
         placed.add(new Placed(
                 atNanos,
                 range,
@@ -33,7 +45,7 @@ public final class Voters {
                 replicas.stream()
                         .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER
                                 || replica.type() == ReplicaDescriptor.Type.VOTER_OUTGOING)
-                        .map(hosts)
+                        .map(replica -> cluster.nameOf(replica.node()))
                         .sorted()
                         .toList()));
     }

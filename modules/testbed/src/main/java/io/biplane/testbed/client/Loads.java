@@ -165,11 +165,17 @@ public final class Loads {
         return load;
     }
 
-    /** Hosts of load balancers and of clients. */
-    public List<String> hosts() {
+    /** Hosts of the load balancers and clients of the clusters that have one of these machines. */
+    public List<String> hostsOf(List<String> machines) {
+        List<SimCluster> served = clusters.all().stream()
+                .filter(cluster -> machines.stream().anyMatch(cluster::has))
+                .toList();
         return Stream.concat(
-                        clusters.all().stream().map(Loads::balancerOf),
-                        loads.keySet().stream().map(Loads::hostOf))
+                        served.stream().map(Loads::balancerOf),
+                        loads.keySet().stream()
+                                .filter(load -> served.contains(
+                                        clusterOf(loads.get(load).config())))
+                                .map(Loads::hostOf))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.biplane.testbed.cluster;
 import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
+import io.biplane.kvserver.change.NodeState;
 
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +53,25 @@ public final class Availability {
         return cluster.nodes().stream()
                 .filter(node -> node.location().isMember())
                 .toList();
+    }
+
+    /**
+     * Nodes that still vote in some range, and whose machines others have taken: each as
+     * {@code former node n3}. They are away for good.
+     */
+    public static List<String> former(SimCluster cluster) {
+        return cluster.ranges().stream()
+                .flatMap(range -> range.replicas().stream())
+                .filter(replica ->
+                        replica.isVoter() && cluster.nodeOf(replica.node()).isEmpty())
+                .map(replica -> "former node " + cluster.fullName(replica.node().toString()))
+                .distinct()
+                .toList();
+    }
+
+    /** What the others show the node on a machine to be. */
+    public static NodeState shown(SimCluster cluster, SimNode machine) {
+        return machine.id().map(cluster.observer()::shown).orElse(NodeState.LIVE);
     }
 
     /** Whether a node would take part if it reached a majority. */

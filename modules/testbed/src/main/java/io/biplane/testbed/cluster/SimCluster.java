@@ -18,7 +18,6 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.bootstrap.RangeSeed;
-import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.invariant.RunningClocks;
 import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.kvserver.liveness.Membership;
@@ -313,7 +312,7 @@ public final class SimCluster {
                     node.isReady(),
                     node.isDraining(),
                     node.isDrained(),
-                    node.id().map(observer::shown).orElse(NodeState.LIVE),
+                    Availability.shown(this, node),
                     node.binary(),
                     new NodeStatus.Ranges(
                             node.id().map(observer::leases).orElse(0),

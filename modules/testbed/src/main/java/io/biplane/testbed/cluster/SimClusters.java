@@ -133,14 +133,9 @@ public final class SimClusters {
         return on(host).filter(cluster -> cluster.serves(range, host)).isPresent();
     }
 
-    /** What people call a node of the cluster that a machine is part of. */
-    public String nameOf(String host, NodeId node) {
-        return on(host).map(cluster -> cluster.nameOf(node)).orElseGet(node::toString);
-    }
-
     /**
-     * As {@link #nameOf}, but never the name of a machine that another node has taken: one that has
-     * lost its own is {@code former node n4}.
+     * What people call a node of the cluster that a machine is part of: by its own machine, or
+     * {@code former node n4} if another has taken that.
      */
     public String machineOf(String host, NodeId node) {
         return on(host).flatMap(cluster -> cluster.nodeOf(node))

@@ -7,7 +7,6 @@ import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
 import io.biplane.kvserver.change.KvServerChange;
-import io.biplane.kvserver.change.NodeState;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
@@ -64,11 +63,10 @@ public final class RunRecorder implements TraceListener {
 
     private final List<Seen> changes = new ArrayList<>();
     private final Map<String, Long> countsSinceZero = new TreeMap<>();
-    private final Map<String, NodeState> nodeStates = new TreeMap<>();
+
     /** Why a node ends itself, until its process has. */
     private final Map<String, String> selfEnded = new TreeMap<>();
 
-    private final BiFunction<String, NodeId, String> nameOf;
     private final ChangeListener listener;
     private Span span = new Span(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -109,7 +107,7 @@ public final class RunRecorder implements TraceListener {
             ChangeListener listener) {
         this.machines = new MachineLanes(usualSync, nameOf);
         this.descriptors = new DescriptorLeaseLanes(nameOf);
-        this.nameOf = nameOf;
+
         clusters.forEach(cluster -> series.put(cluster, new SeriesRecorder(cluster)));
         this.listener = listener;
     }
@@ -154,12 +152,6 @@ public final class RunRecorder implements TraceListener {
     /** How often a kind of change was seen from the run's zero on. */
     public long countSinceZero(String kind) {
         return countsSinceZero.getOrDefault(kind, 0L);
-    }
-
-    /** Last state of a node that was traced: LIVE, SUSPECT, DEAD …; empty when none was. */
-    public String lastNodeState(String node) {
-        NodeState state = nodeStates.get(node);
-        return state == null ? "" : state.name();
     }
 
     /** How often a kind of change was seen in [from, until). */
@@ -320,8 +312,6 @@ public final class RunRecorder implements TraceListener {
             }
         } else if (change instanceof KvServerChange.LeaderSteppedDown ended) {
             leaders.end(SimClusters.beside(host, ended.range()), host, at);
-        } else if (change instanceof KvServerChange.NodeStateChanged shown) {
-            nodeStates.put(nameOf.apply(host, shown.node()), shown.state());
         }
     }
 

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.Target;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.observe.RunRecorder;
@@ -59,7 +60,10 @@ final class Conditions {
             case DRAINING -> node.isDraining() && !node.isDrained();
             case DRAINED -> node.isDrained();
             case DOWN -> !node.isRunning();
-            case SUSPECT, DEAD -> recorder.lastNodeState(node.name()).equals(state.name());
+            case SUSPECT, DEAD ->
+                Availability.shown(world.clusters().of(node.name()), node)
+                        .name()
+                        .equals(state.name());
         };
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.PlacedRange;
@@ -142,6 +143,12 @@ final class FaultVerbs {
             firing.progress().complete();
             return;
         }
+        verb.sides().get(0).stream()
+                .filter(target -> target instanceof Target.Named named
+                        && rings.stream().noneMatch(ring -> ring.contains(named.node())))
+                .forEach(target -> firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        target + " is in no ring: too few nodes of its cluster are named"));
         lasting.began(firing, of(firing).partitionRings(rings));
     }
 

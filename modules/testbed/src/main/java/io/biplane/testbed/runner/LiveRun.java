@@ -42,7 +42,7 @@ public final class LiveRun implements AutoCloseable {
         this.recorder = new RunRecorder(
                 List.of(),
                 scenario.environment().disk().sync().toString(),
-                world.clusters()::nameOf,
+                world.clusters()::machineOf,
                 (atNanos, host, change) -> {});
         this.targets = new TargetResolver(
                 scenario, world.clusters(), world.loads()::gatewayOf, simulation()::random);

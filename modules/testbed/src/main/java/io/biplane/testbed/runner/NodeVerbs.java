@@ -18,6 +18,7 @@ import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.Disruptions.Disruption;
+import io.biplane.testbed.runner.step.StepEffects;
 
 import java.time.Duration;
 import java.util.List;
@@ -266,7 +267,9 @@ final class NodeVerbs {
 
     void addNode(ProcessVerb.AddNode verb, Firing firing) {
         inTurn(
-                locations(firing),
+                locations(firing).stream()
+                        .filter(at -> !at.machine().isRunning())
+                        .toList(),
                 0,
                 (node, next) -> boot(
                         node,
@@ -279,7 +282,8 @@ final class NodeVerbs {
     void moveNode(ProcessVerb.MoveNode verb, Firing firing) {
         SimNode from = nodes(firing).get(0);
         SimNode to = world.clusters().node(verb.to().toString());
-        Optional<String> obstacle = obstacleToMoving(firing.nodes().size(), from, to);
+        Optional<String> obstacle =
+                StepEffects.obstacleToMoving(firing.nodes().size(), from, to, world.clusters());
         if (obstacle.isPresent()) {
             firing.missed(StepOutcome.Ending.NO_EFFECT, obstacle.get());
             firing.progress().complete();
@@ -288,17 +292,6 @@ final class NodeVerbs {
         from.powerOff();
         to.takeDiskOf(from);
         boot(to, Optional.of(from.binary()), firing, firing.progress()::complete);
-    }
-
-    private Optional<String> obstacleToMoving(int nodeCount, SimNode from, SimNode to) {
-        List<SimNode> taken = world.clusters().nodes();
-        if (nodeCount > 1) {
-            return Optional.of("one machine takes one node, not " + nodeCount);
-        }
-        if (taken.contains(to)) {
-            return Optional.of(to.name() + " has a node already");
-        }
-        return taken.contains(from) ? Optional.empty() : Optional.of(from.name() + " has no node");
     }
 
     void upgrade(ProcessVerb.UpgradeBinary upgrade, Firing firing) {
@@ -432,6 +425,7 @@ final class NodeVerbs {
                     .map(DisruptedNode::node)
                     .toList();
             gone.stream()
+                    .filter(node -> forNanos.isPresent() || node.isMember())
                     .map(Location::machine)
                     .filter(node -> !node.isRunning())
                     .forEach(SimNode::boot);

@@ -327,7 +327,7 @@ final class TargetResolver {
                 names(nodesOf(group).stream()
                         .filter(node -> !named.contains(node.name()))
                         .toList());
-            case ANY_NODE -> draw.of(membersOf(group), 1, named);
+            case ANY_NODE -> draw.of(facing(group, others), 1, named);
             case ANY_MINORITY ->
                 (group.cluster().isEmpty()
                                 ? clusters.all()
@@ -339,12 +339,27 @@ final class TargetResolver {
         };
     }
 
+    /** One end of a link is drawn in the cluster of the other: no other sends anything there. */
+    private List<SimNode> facing(Target.Group group, Others others) {
+        List<SimCluster> faced = others.named().stream()
+                .filter(host -> !others.beside().contains(host))
+                .flatMap(host -> clusters.on(host).stream())
+                .toList();
+        return membersOf(group).stream()
+                .filter(node -> faced.isEmpty()
+                        || !group.cluster().isEmpty()
+                        || faced.contains(clusters.of(node.name())))
+                .toList();
+    }
+
     /** As many nodes as the cluster can lose beside those that it lacks, and loses with them. */
     private static List<String> minority(SimCluster cluster, Others others, Draw draw) {
         List<SimNode> members = Availability.members(cluster);
         Set<String> away = Availability.unavailable(cluster);
         names(members).stream().filter(others.beside()::contains).forEach(away::add);
-        int spared = (members.size() - 1) / 2 - away.size();
+        int spared = (members.size() - 1) / 2
+                - away.size()
+                - Availability.former(cluster).size();
         away.addAll(others.named());
         return draw.of(members, Math.max(0, spared), away);
     }

@@ -1,12 +1,9 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
-import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
@@ -108,16 +105,13 @@ final class VariantRun implements AutoCloseable {
         this.recorder = new RunRecorder(
                 world.clusters().all().stream().map(SimCluster::name).toList(),
                 scenario.environment().disk().sync().toString(),
-                world.clusters()::nameOf,
+                world.clusters()::machineOf,
                 (at, host, change) -> {
                     recording.change(at, simulation().nowNanos(), host, change);
                     facts.change(at, host, change);
-                    if (change instanceof KvServerChange.ReplicasChanged changed) {
-                        world.clusters()
-                                .on(host)
-                                .ifPresent(cluster ->
-                                        place(at, cluster, changed.range(), changed.replicas()));
-                    }
+                    world.clusters()
+                            .on(host)
+                            .ifPresent(cluster -> voters.change(at, cluster, change));
                     if (at >= 0) {
                         observer.change(at, host, change);
                         SelfEnded.words(host, change).ifPresent(note -> observer.note(at, note));
@@ -127,15 +121,6 @@ final class VariantRun implements AutoCloseable {
                 ? messagesOf(request.messagesOf())
                 : MessageRecorder.idle(simulation().trace());
         simulation().trace().onStateChange(recorder);
-    }
-
-    private void place(
-            long atNanos, SimCluster cluster, RangeId range, List<ReplicaDescriptor> replicas) {
-        voters.place(
-                atNanos,
-                cluster.fullName(range.toString()),
-                replicas,
-                replica -> cluster.nameOf(replica.node()));
     }
 
     private String machineOf(String host, NodeId node) {
@@ -230,10 +215,7 @@ final class VariantRun implements AutoCloseable {
         world.forkAfter(zero, request.reseeding());
         recorder.startAt(zero);
         messages.startAt(zero);
-        world.clusters()
-                .all()
-                .forEach(cluster -> cluster.ranges()
-                        .forEach(range -> place(0, cluster, range.id(), range.replicas())));
+        world.clusters().all().forEach(voters::begin);
         TargetResolver targets = targets();
         follow(zero, targets);
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);

@@ -103,7 +103,9 @@ final class VerbExecutor {
                         .clientsSide()
                         .ifPresent(side -> all.set(
                                 side,
-                                Stream.concat(all.get(side).stream(), loads.hosts().stream())
+                                Stream.concat(
+                                                all.get(side).stream(),
+                                                loads.hostsOf(all.get(side)).stream())
                                         .toList()));
             }
             return all;
@@ -326,7 +328,7 @@ final class VerbExecutor {
         world.clusters().nodes().forEach(node -> {
             if (node.isRunning()) {
                 node.host().resume();
-            } else {
+            } else if (node.location().isMember()) {
                 node.boot();
             }
         });

@@ -103,6 +103,11 @@ final class BudgetBinder {
     void check(List<TimelineStep> timeline, FaultBudget budget, List<ClusterSpec> clusters) {
         Set<String> groups = new TreeSet<>();
         kept(timeline, budget).forEach(step -> groups.add(step.group()));
+        // Where members change, only the run knows how many there are.
+        List<ClusterSpec> counted =
+                timeline.stream().anyMatch(step -> step.verb().changesMembers())
+                        ? List.of()
+                        : clusters;
         for (TimelineStep step : timeline) {
             if (step.verb().facts().fault()) {
                 if (step.id().equals(step.group())) {
@@ -112,7 +117,7 @@ final class BudgetBinder {
                             step.position(),
                             "it is quiet whenever the step is due: it is left out");
                 }
-                clusters.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
+                counted.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
             }
         }
     }

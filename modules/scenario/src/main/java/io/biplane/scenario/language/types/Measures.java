@@ -174,6 +174,7 @@ public final class Measures {
         plain.add("duration");
         String hint = dotted
                 ? Suggestion.nearest(last, LOAD_METRICS.keySet())
+                        .filter(word -> !word.equals(last))
                         .map(word -> " (did you mean '"
                                 + text.substring(0, text.length() - last.length()) + word + "'?)")
                         .orElse("")

@@ -200,7 +200,9 @@ public final class BudgetGuard {
 
     private Optional<String> tooMany(
             Set<String> taken, Set<String> unavailable, SimCluster cluster) {
-        Set<String> then = new TreeSet<>(unavailable);
+        Set<String> away = new TreeSet<>(unavailable);
+        away.addAll(Availability.former(cluster));
+        Set<String> then = new TreeSet<>(away);
         then.addAll(taken);
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
         // Without a majority all are unavailable, and those that are up can still be lost.
@@ -210,10 +212,10 @@ public final class BudgetGuard {
         if (then.size() <= most || isNoLoss) {
             return Optional.empty();
         }
-        String why = unavailable.isEmpty()
+        String why = away.isEmpty()
                 ? "it would take " + String.join(", ", taken)
-                : String.join(", ", unavailable)
-                        + (unavailable.size() == 1 ? " is unavailable" : " are unavailable");
+                : String.join(", ", away)
+                        + (away.size() == 1 ? " is unavailable" : " are unavailable");
         return Optional.of("max_unavailable is " + most + ", and " + why);
     }
 

@@ -74,18 +74,23 @@ public final class StepEffects {
         if (verb instanceof MachineFault.LoseCores && node.host().cpu().workingCores() == 1) {
             return Optional.of(node.name() + " has one core, which stays");
         }
+        if (verb instanceof ProcessVerb.AddNode) {
+            return when(node.isRunning(), node.name() + " runs already");
+        }
         if (verb instanceof AdminVerb.Decommission leave) {
+            if (!leave.isOfWiped() && !node.location().isMember()) {
+                return Optional.of(node.name() + " is decommissioned already");
+            }
             return when(
                     leaving(leave, node).isEmpty(),
                     node.name()
                             + (leave.isOfWiped() ? " has lost no node to a wipe" : " has no node"));
         }
-        if (verb instanceof ProcessVerb.Wipe) {
+        // A node without a process can still lose its power, with what was not synced.
+        if (verb instanceof ProcessVerb.Wipe || verb instanceof ProcessVerb.PowerOff) {
             return when(!clusters.nodes().contains(node), node.name() + " has no node");
         }
-        // A machine without a process can still lose its power, with what was not synced.
-        boolean isForProcess = verb.facts().fault() && !(verb instanceof ProcessVerb.PowerOff);
-        return isForProcess ? withoutProcess(node, runs) : Optional.empty();
+        return verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
     }
 
     private static Optional<String> withoutProcess(SimNode node, Predicate<SimNode> runs) {
@@ -120,6 +125,19 @@ public final class StepEffects {
         return verb.isOfWiped() ? machine.wipedNodes() : machine.id().stream().toList();
     }
 
+    /** Why so many nodes, the first on {@code from}, cannot move to a machine. */
+    public static Optional<String> obstacleToMoving(
+            int nodeCount, SimNode from, SimNode to, SimClusters clusters) {
+        List<SimNode> taken = clusters.nodes();
+        if (nodeCount > 1) {
+            return Optional.of("one machine takes one node, not " + nodeCount);
+        }
+        if (taken.contains(to)) {
+            return Optional.of(to.name() + " has a node already");
+        }
+        return when(!taken.contains(from), from.name() + " has no node");
+    }
+
     private static Optional<String> when(boolean holds, String why) {
         return holds ? Optional.of(why) : Optional.empty();
     }
@@ -139,6 +157,8 @@ public final class StepEffects {
             reasons.add("no side has a node, and clients talk to nodes alone");
         } else if (names.stream().filter(side -> !side.isEmpty()).count() == 1) {
             reasons.addAll(strangers(sides, names));
+        } else if (sides.size() > 1 && areStrangers(sides)) {
+            reasons.add("its sides lie in different clusters, which send each other nothing");
         }
         Set<String> seen = new LinkedHashSet<>();
         for (int i = 0; i < names.size(); i++) {
@@ -201,6 +221,17 @@ public final class StepEffects {
                 : facing.stream()
                         .map(load -> "the clients of " + load.name() + " talk to another cluster")
                         .toList();
+    }
+
+    /** Whether no cluster has nodes or clients on two sides. */
+    private boolean areStrangers(List<List<String>> sides) {
+        List<SimCluster> all = sides.stream()
+                .flatMap(side -> side.stream()
+                        .map(host -> clusters.of(
+                                loadOn(host).map(LoadSpec::virtualCluster).orElse(host)))
+                        .distinct())
+                .toList();
+        return all.stream().distinct().count() == all.size();
     }
 
     /** Why a fault is none, whomever it befalls. */

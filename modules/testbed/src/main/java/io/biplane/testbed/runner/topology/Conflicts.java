@@ -3,9 +3,7 @@ package io.biplane.testbed.runner.topology;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
-import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -34,7 +32,7 @@ public final class Conflicts {
         this.scenario = scenario;
         this.steps = scenario.timeline();
         this.doMembersChange =
-                steps.stream().map(TimelineStep::verb).anyMatch(Conflicts::changesMembers);
+                steps.stream().map(TimelineStep::verb).anyMatch(Verb::changesMembers);
     }
 
     /** A note for each step that another one is in the way of. */
@@ -135,12 +133,6 @@ public final class Conflicts {
                 .flatMap(cluster -> cluster.founders().stream()
                         .filter(node -> node.isMeantBy(target, scenario.fullName(cluster, "")))
                         .map(node -> scenario.fullName(cluster, node.name())));
-    }
-
-    private static boolean changesMembers(Verb verb) {
-        return verb instanceof ProcessVerb.AddNode
-                || verb instanceof ProcessVerb.MoveNode
-                || verb instanceof AdminVerb.Decommission;
     }
 
     private static boolean isOfDisk(Verb verb) {
