@@ -281,4 +281,25 @@ class SeedsTest {
         }
         return seed;
     }
+
+    @Test
+    void when_aBoundAsksForOneValueOrARatio_then_theWorstSeedAndAComparisonAreRight()
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("any.yaml"), """
+                scenario: any node dies
+                horizon: 12s
+                clusters: { c: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 4, rate: 20/s, timeout: 1s } }
+                timeline: [{ at: 4s, id: k, kill: any_node }]
+                expect: { after k: { kv.availability: 100%, kv.p50: < 1000x before } }
+                """);
+        Session first = session();
+        assertThat(first.run("run", file.toString(), "--seeds", "1..2")).isEqualTo(1);
+        assertThat(first.out()).containsPattern("kv.availability = 100% .*100.00% +1\n");
+        Path before = folder.resolve("store/latest").toRealPath();
+        session().run("run", file.toString(), "--seeds", "2..3");
+        Session compare = session();
+        compare.run("compare", before.toString(), folder.resolve("store/latest").toString());
+        assertThat(compare.out()).containsPattern("1000x before.* [0-9]\\.[0-9]{2}x ");
+    }
 }

@@ -28,7 +28,7 @@ record Account(List<Operation> operations, List<Change> changes) {
 
         /** Whether its latency counts: one that nobody answered took at least so long. */
         boolean isTimed() {
-            return isOk() || ending.equals("unanswered");
+            return !ending.equals("fail");
         }
     }
 

@@ -165,14 +165,24 @@ final class SummaryOracle {
     /** When it was due; but what is under way when a step fires in a calm belongs to that step. */
     private long belongsTo(Operation operation) {
         Optional<FaultWindow> next = result.course().faults().stream()
+                .filter(fault -> !fault.isMark() && fault.fromNanos() < endNanos)
                 .filter(fault -> fault.fromNanos() > operation.dueAt())
                 .min(Comparator.comparingLong(FaultWindow::fromNanos));
         boolean isCalm = result.course().faults().stream()
                 .noneMatch(fault -> fault.fromNanos() <= operation.dueAt()
-                        && operation.dueAt() < fault.endNanos(endNanos));
-        return isCalm && next.isPresent() && next.get().fromNanos() <= operation.doneAt()
+                        && operation.dueAt() < calmFrom(fault));
+        return isCalm
+                        && next.isPresent()
+                        && next.get().fromNanos() <= operation.doneAt()
+                        && next.get().fromNanos() - operation.dueAt() < 1_000_000_000L
                 ? next.get().fromNanos()
                 : operation.dueAt();
+    }
+
+    private long calmFrom(FaultWindow step) {
+        return step.action().isFault() && !step.lasting()
+                ? Math.max(step.endNanos(endNanos), step.fromNanos() + 1_000_000_000L)
+                : step.endNanos(endNanos);
     }
 
     // ---- leases

@@ -103,7 +103,7 @@ public final class MetricsReport implements ReportWriter {
                             "biplane_response_seconds",
                             Type.GAUGE,
                             "seconds",
-                            "Time from when an operation was due until it ended ok; quantile q of a second.")
+                            "Time from when an operation was due until it ended, unless it was refused; quantile q of a second.")
                     .add(labelled, Exported.seconds(nanos), at);
         }
 
@@ -202,7 +202,8 @@ public final class MetricsReport implements ReportWriter {
         }
 
         private static String timestamp(long atNanos) {
-            long millis = atNanos / 1_000_000;
+            long millis =
+                    -Math.floorDiv(-atNanos, 1_000_000); // up: a last look has a time of its own
             return String.format(
                     java.util.Locale.ROOT, "%d.%03d", ZERO_SECONDS + millis / 1000, millis % 1000);
         }

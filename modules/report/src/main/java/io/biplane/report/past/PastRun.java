@@ -212,8 +212,14 @@ public record PastRun(
     }
 
     private static Entry value(Topic topic, String name, String unit, OptionalDouble value) {
-        String text = value.isEmpty() ? "" : Measure.text(unit(unit), value.getAsDouble());
-        return new Entry(topic, name, text, value, "");
+        return new Entry(
+                topic, name, value.isEmpty() ? "" : text(unit, value.getAsDouble()), value, "");
+    }
+
+    private static String text(String unit, double value) {
+        return unit.equals("ratio")
+                ? String.format(Locale.ROOT, "%.2fx", value)
+                : Measure.text(unit(unit), value);
     }
 
     private static Metric.Unit unit(String word) {

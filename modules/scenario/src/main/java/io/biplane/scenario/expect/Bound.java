@@ -13,6 +13,14 @@ public sealed interface Bound {
         return comparison() == Comparison.AT_LEAST || comparison() == Comparison.MORE;
     }
 
+    /** Whether it asks for one value, and this is less; of {@link TimesBefore}, a ratio. */
+    default boolean isShort(double value) {
+        double limit = this instanceof Absolute absolute
+                ? absolute.limit()
+                : ((TimesBefore) this).factor();
+        return comparison() == Comparison.EQUAL && value < limit;
+    }
+
     /**
      * Against a number.
      *

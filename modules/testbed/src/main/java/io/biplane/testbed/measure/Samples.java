@@ -24,9 +24,11 @@ public final class Samples {
          */
         UNANSWERED;
 
-        /** Whether the time until it was over says how long an answer takes. */
+        /**
+         * Whether an answer takes at least as long as it took to be over; a refusal may be quick.
+         */
         private boolean isTimed() {
-            return this == OK || this == UNANSWERED;
+            return this != FAILED;
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public final class Silences {
     /** Our choice: what is shorter is no outage, and a curve shows what there is. */
-    static final long OUTAGE_NANOS_MIN = 1_000_000_000L;
+    public static final long OUTAGE_NANOS_MIN = 1_000_000_000L;
 
     private final long fromNanos;
     private final Deque<Silence> found = new ArrayDeque<>();

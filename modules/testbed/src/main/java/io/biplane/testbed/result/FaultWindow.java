@@ -72,6 +72,11 @@ public record FaultWindow(
         VIRTUAL_CLUSTER
     }
 
+    /** Whether it only names an instant. */
+    public boolean isMark() {
+        return action.verb().equals("mark");
+    }
+
     /** Those of all sides, in their order. */
     public List<String> machines() {
         return sides.stream().flatMap(List::stream).distinct().toList();

@@ -189,7 +189,7 @@ final class VariantOutcome {
     }
 
     private void markCalms() {
-        List<Samples.Window> calms = Phases.calms(faults, span.untilNanos());
+        List<Samples.Window> calms = Phases.caught(faults, span.untilNanos());
         loads.samples().forEach(samples -> samples.setCalms(calms));
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.testbed.verdict;
 
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
@@ -65,6 +66,29 @@ public final class Phases {
             reached = Math.max(reached, fault.endNanos(endNanos));
         }
         return calms;
+    }
+
+    /**
+     * Of the calms, those whose operations a step can catch under way. A mark catches none, nor
+     * does a step at the run's end; and what hangs just behind a fault that is over at once, such
+     * as a kill for good, hangs because of that one.
+     */
+    public static List<Samples.Window> caught(List<FaultWindow> faults, long endNanos) {
+        List<FaultWindow> acts = faults.stream()
+                .filter(step -> !step.isMark() && step.fromNanos() < endNanos)
+                .toList();
+        List<Samples.Window> caught = new ArrayList<>();
+        for (Samples.Window calm : calms(acts, endNanos)) {
+            long from = acts.stream()
+                    .filter(step -> step.action().isFault() && !step.lasting())
+                    .filter(step -> step.fromNanos() < calm.untilNanos())
+                    .mapToLong(step -> step.fromNanos() + Silences.OUTAGE_NANOS_MIN)
+                    .reduce(calm.fromNanos(), Math::max);
+            if (from < calm.untilNanos()) {
+                caught.add(new Samples.Window(from, calm.untilNanos()));
+            }
+        }
+        return caught;
     }
 
     private static List<FaultWindow> inOrder(List<FaultWindow> faults) {

@@ -68,16 +68,16 @@ public final class LoadMeasures {
             LoadMetric metric, OperationTotal total, Samples samples, Samples.Window window) {
         long ended = total.ok() + total.errors();
         long timed = total.response().count();
-        double seconds = (window.untilNanos() - window.fromNanos()) / 1e9;
+        long nanos = window.untilNanos() - window.fromNanos();
         return switch (metric) {
             case ERRORS -> some(ended, total.errors());
             case REFUSED -> some(ended, total.failed());
             case UNKNOWN -> some(ended, total.unknown());
             case OPERATIONS -> OptionalDouble.of(total.ok());
             case THROUGHPUT ->
-                seconds > 0
+                nanos > 0
                         ? OptionalDouble.of(
-                                samples.acknowledged(total.operation(), window) / seconds)
+                                samples.acknowledged(total.operation(), window) * 1e9 / nanos)
                         : OptionalDouble.empty();
             case MEAN -> some(timed, total.response().meanNanos());
             case P50 -> some(timed, total.response().p50Nanos());

@@ -131,12 +131,14 @@ public final class ThresholdEvaluator {
     /** A count is that of as long a time as the window has. */
     private OptionalDouble before(Threshold threshold, Samples.Window window) {
         Samples.Window calm = windows.before(threshold.metric());
-        double scale = threshold.metric().unit() == Metric.Unit.COUNT
-                ? (double) (window.untilNanos() - window.fromNanos())
-                        / (calm.untilNanos() - calm.fromNanos())
-                : 1;
+        boolean isCount = threshold.metric().unit() == Metric.Unit.COUNT;
+        // Divided last, so that a whole number stays one.
         return measure(threshold, new Windows.Named("", calm)).stream()
-                .map(value -> value * scale)
+                .map(value -> isCount
+                        ? value
+                                * (window.untilNanos() - window.fromNanos())
+                                / (calm.untilNanos() - calm.fromNanos())
+                        : value)
                 .findFirst();
     }
 

@@ -3,7 +3,6 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Course;
@@ -31,9 +30,7 @@ final class Windows {
     Windows(Scenario scenario, List<FaultWindow> faults, long warmupNanos, long endNanos) {
         this.scenario = scenario;
         this.faults = List.copyOf(faults);
-        this.acts = faults.stream()
-                .filter(fault -> !fault.action().verb().equals(MarkVerb.FACTS.word()))
-                .toList();
+        this.acts = faults.stream().filter(fault -> !fault.isMark()).toList();
         this.warmupNanos = warmupNanos;
         this.endNanos = endNanos;
     }

@@ -167,10 +167,11 @@ public record VariantStatistics(
             outcomes.merge(seed, result.outcome(), Gathered::worse);
             unit = result.threshold().metric().unit();
             isRatio = result.threshold().bound() instanceof Bound.TimesBefore;
-            good = result.threshold().bound().asksForMore()
-                    ? Measure.Good.LARGE
-                    : Measure.Good.SMALL;
             add(result.value(), seed);
+            Bound bound = result.threshold().bound();
+            boolean isShort =
+                    good == Measure.Good.LARGE || result.value().stream().anyMatch(bound::isShort);
+            good = bound.asksForMore() || isShort ? Measure.Good.LARGE : Measure.Good.SMALL;
         }
 
         private void add(OptionalDouble value, long seed) {
