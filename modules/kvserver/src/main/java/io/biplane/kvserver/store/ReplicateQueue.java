@@ -10,6 +10,7 @@ import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.replica.Replica;
+import io.biplane.kvserver.replica.ReplicaStatus;
 import io.biplane.settings.kv.KvConfig;
 
 import java.util.List;
@@ -81,6 +82,27 @@ final class ReplicateQueue implements StoreQueue {
             underWay = Optional.empty();
             dueNanos = nowNanos;
         }
+    }
+
+    /**
+     * Looks at once, and says so, if a joint range has just come here: who is removed from one
+     * hands lease and leadership on, and leaves the last step to their next holder
+     * (docs/decisions/0026). To be asked before the store takes the status.
+     */
+    boolean wakes(ReplicaStatus status, long nowNanos) {
+        if (!status.holdsLease() || !status.isLeader() || underWay.isPresent()) {
+            return false;
+        }
+        Hosted before = replicas.byRange().get(status.range());
+        boolean hasCome = before != null
+                && !(before.holdsLease() && before.isLeader())
+                && status.descriptor()
+                        .filter(range -> Members.configuration(range).isJoint())
+                        .isPresent();
+        if (hasCome) {
+            dueNanos = nowNanos;
+        }
+        return hasCome;
     }
 
     /**

@@ -329,6 +329,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
     }
 
     private void onStatusChanged(ReplicaStatus status) {
+        if (replicateQueue.wakes(status, now())) {
+            setAlarm();
+        }
         replicas.onStatus(status);
         if (status.holdsLease() && status.descriptor().isPresent()) {
             addressing.update(status.descriptor().get(), now());
