@@ -151,14 +151,24 @@ final class SwarmDraw {
                 .toList());
         // What waits for another step may never come; a seed without any fault would tell nothing.
         boolean hasFaults = all.stream().anyMatch(SwarmDraw::isFault);
-        List<String> firm = ids(all.stream()
-                .filter(step -> isFault(step) || !hasFaults)
-                .filter(step -> step.at(StepKeys.AFTER.name()).isEmpty())
-                .toList());
+        List<Tree> worth =
+                all.stream().filter(step -> isFault(step) || !hasFaults).toList();
+        List<String> firm =
+                ids(worth.stream().filter(step -> after(step).isEmpty()).toList());
+        if (firm.isEmpty()) {
+            firm = ids(worth.stream()
+                    .filter(step -> after(step).filter(ids(all)::contains).isEmpty())
+                    .toList());
+        }
         if (!firm.isEmpty() && gone.containsAll(firm)) {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
         }
         return gone;
+    }
+
+    private static Optional<String> after(Tree step) {
+        return step.at(StepKeys.AFTER.name())
+                .map(id -> id instanceof Tree.Scalar name ? name.text() : "");
     }
 
     /** Who draws what all seeds share, where they share anything. */

@@ -196,4 +196,18 @@ final class SwarmDrawTest {
                     .anyMatch(steps -> !steps.contains(step));
         }
     }
+
+    @Test
+    void each_seed_keeps_a_fault_also_where_all_wait_for_a_mark() throws Exception {
+        ScenarioFile file =
+                ScenarioFile.parse("after.yaml", """
+                scenario: a fault behind a mark
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 2s, id: behind, mark: behind }, { after: behind, pause: n1, for: 1s }]
+                horizon: 9s
+                """, Overrides.NONE).swarming();
+        for (long seed = 1; seed <= 10; seed++) {
+            assertThat(file.scenarios(seed).get(0).timeline()).hasSize(2);
+        }
+    }
 }

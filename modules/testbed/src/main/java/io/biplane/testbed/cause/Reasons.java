@@ -296,9 +296,9 @@ public final class Reasons {
                                 : " to " + Troubles.seconds(without.untilNanos())))));
         troubles.nodes().stream()
                 .filter(node -> SimClusters.nameIn(node).equals(cluster))
-                .flatMap(
-                        node -> troubles
-                                .condition(node, from - CHECKING_NANOS_MAX, from, Kind.PROCESS_DOWN)
+                .flatMap(node ->
+                        troubles
+                                .condition(node, from - CHECKING_NANOS_MAX, from, Kind.SERVICE)
                                 .stream())
                 .filter(down -> down.kind() == Kind.PROCESS_DOWN || down.kind() == Kind.SERVICE)
                 .max(Comparator.comparingLong(Trouble::fromNanos))

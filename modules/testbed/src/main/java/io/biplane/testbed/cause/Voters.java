@@ -50,6 +50,11 @@ public final class Voters {
                         .toList()));
     }
 
+    /** When the replicas of a range have last changed, by its id; 0 if never. */
+    public long changedAtNanos(String range) {
+        return at(range, Long.MAX_VALUE).map(Placed::atNanos).orElse(0L);
+    }
+
     /** The same, with the ranges called as people do: {@code main.kv/1}. */
     public Voters named(UnaryOperator<String> names) {
         Voters named = new Voters();

@@ -178,7 +178,7 @@ final class AdminVerbs {
                     || lost.state() != SqlState.CONNECTION_FAILURE) {
                 progress.check(Outcome.UNKNOWN, firing.demand(), unknown);
             } else {
-                progress.note("step " + firing.step().id() + ": " + unknown);
+                firing.missed(StepOutcome.Ending.UNKNOWN, unknown);
             }
             progress.complete();
         });

@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.cause.Voters;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.observe.RunRecorder;
@@ -26,6 +27,7 @@ public final class LiveRun implements AutoCloseable {
     private final RunObserver observer;
     private final World world;
     private final RunRecorder recorder;
+    private final Voters voters = new Voters();
     private final TargetResolver targets;
     private final VerbExecutor executor;
     private long zeroNanos;
@@ -43,7 +45,9 @@ public final class LiveRun implements AutoCloseable {
                 List.of(),
                 scenario.environment().disk().sync().toString(),
                 world.clusters()::machineOf,
-                (atNanos, host, change) -> {});
+                (atNanos, host, change) -> world.clusters()
+                        .on(host)
+                        .ifPresent(cluster -> voters.change(atNanos, cluster, change)));
         this.targets = new TargetResolver(
                 scenario, world.clusters(), world.loads()::gatewayOf, simulation()::random);
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
@@ -82,7 +86,10 @@ public final class LiveRun implements AutoCloseable {
         }
         ClusterHealth health = new ClusterHealth(
                 clusters(), targets::nameOf, scenario.loads(), world.loads()::samplesWithWaiting);
-        begin(scenario.timeline()).keep(scenario.budget().quiet(), health::atEndOf);
+        begin(scenario.timeline())
+                .keep(
+                        scenario.budget().quiet(),
+                        window -> health.atEndOf(window, voters::changedAtNanos));
         world.loads().start();
     }
 

@@ -425,7 +425,6 @@ final class NodeVerbs {
                     .map(DisruptedNode::node)
                     .toList();
             gone.stream()
-                    .filter(node -> forNanos.isPresent() || node.isMember())
                     .map(Location::machine)
                     .filter(node -> !node.isRunning())
                     .forEach(SimNode::boot);

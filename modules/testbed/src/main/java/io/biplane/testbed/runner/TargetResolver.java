@@ -117,6 +117,7 @@ final class TargetResolver {
     private enum Choice {
         NONE,
         FOLLOWER,
+        DRAWN_IN_CLUSTER,
         DRAWN,
         MINORITY,
         REST;
@@ -124,7 +125,7 @@ final class TargetResolver {
         static Choice of(Target target) {
             if (target instanceof Target.Group group) {
                 return switch (group.kind()) {
-                    case ANY_NODE -> DRAWN;
+                    case ANY_NODE -> group.cluster().isEmpty() ? DRAWN : DRAWN_IN_CLUSTER;
                     case ANY_MINORITY -> MINORITY;
                     case OTHERS -> REST;
                     case ALL_NODES, LIVENESS_QUORUM -> NONE;
@@ -343,7 +344,10 @@ final class TargetResolver {
     private List<SimNode> facing(Target.Group group, Others others) {
         List<SimCluster> faced = others.named().stream()
                 .filter(host -> !others.beside().contains(host))
-                .flatMap(host -> clusters.on(host).stream())
+                .map(host -> Loads.isOfClients(host)
+                        ? scenario.load(Loads.loadOf(host)).orElseThrow().virtualCluster()
+                        : host)
+                .map(clusters::of)
                 .toList();
         return membersOf(group).stream()
                 .filter(node -> faced.isEmpty()

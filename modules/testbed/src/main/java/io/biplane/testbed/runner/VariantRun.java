@@ -284,7 +284,7 @@ final class VariantRun implements AutoCloseable {
         ClusterHealth health = health(targets);
         timeline.keep(scenario.budget().quiet(), window -> {
             world.compareRows();
-            return health.atEndOf(window);
+            return health.atEndOf(window, voters::changedAtNanos);
         });
         timeline.start();
         return timeline;

@@ -315,7 +315,7 @@ final class VerbExecutor {
      */
     void healAll() {
         lasting.endAll();
-        disruptions.end(step -> true);
+        disruptions.endAll();
         startAll();
     }
 

@@ -178,15 +178,16 @@ public final class RecordsWorkload implements Workload {
     /** Rows with a label, through the index, and then all rows by their keys: of one instant. */
     private ClientOperation lookUp(String label) {
         return ClientOperation.transaction(
-                "lookup",
-                label,
-                new Step.Statement(
-                        select + "label = $1",
-                        List.of(label),
-                        found -> new Step.Statement(
-                                select + "id >= $1",
-                                List.of(Long.MIN_VALUE),
-                                all -> new Step.Result(List.of(label, found, all)))));
+                        "lookup",
+                        label,
+                        new Step.Statement(
+                                select + "label = $1",
+                                List.of(label),
+                                found -> new Step.Statement(
+                                        select + "id >= $1",
+                                        List.of(Long.MIN_VALUE),
+                                        all -> new Step.Result(List.of(label, found, all)))))
+                .retried();
     }
 
     private ClientOperation insert(long key, String value) {
@@ -247,12 +248,14 @@ public final class RecordsWorkload implements Workload {
                         left -> left.isEmpty()
                                 ? insert
                                 : new Step.Result(List.of(first, last, value, left, List.of()))));
-        return ClientOperation.transaction("replace", List.of(first, last, value), delete);
+        return ClientOperation.transaction("replace", List.of(first, last, value), delete)
+                .retried();
     }
 
     /** Another table of the same name, without rows, in one transaction. */
     private ClientOperation replaceAtOnce() {
-        return ClientOperation.transaction("ddl", "table", dropping(created(0, DONE)));
+        return ClientOperation.transaction("ddl", "table", dropping(created(0, DONE)))
+                .retried();
     }
 
     /**

@@ -39,6 +39,8 @@ public record StepOutcome(
         NO_EFFECT,
         /** A fault of the same kind was in force where it began. */
         OVERLAPPED,
+        /** Its statement got no answer that says whether it was carried out. */
+        UNKNOWN,
         /** The run ended before it was over. */
         CUT_OFF;
 

@@ -204,6 +204,13 @@ public final class BudgetGuard {
         away.addAll(Availability.former(cluster));
         Set<String> then = new TreeSet<>(away);
         then.addAll(taken);
+        if (away.size() > unavailable.size()) {
+            // Who has come in a former node's place, and has no replica yet, is no second loss.
+            cluster.nodes().stream()
+                    .filter(node -> !node.wipedNodes().isEmpty()
+                            && node.id().filter(id -> cluster.replicas(id) == 0).isPresent())
+                    .forEach(node -> then.remove(node.name()));
+        }
         int most = budget.unavailableMax().orElse(Integer.MAX_VALUE);
         // Without a majority all are unavailable, and those that are up can still be lost.
         boolean isNoLoss = unavailable.size() < Availability.members(cluster).size()

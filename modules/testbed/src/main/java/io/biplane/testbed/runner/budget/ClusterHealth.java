@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /** Says what is amiss in clusters that nothing has been done to for a while. */
@@ -54,20 +55,27 @@ public final class ClusterHealth {
     public record Lack(String kind, String words) {}
 
     /**
-     * What is amiss at the end of a quiet window, the worst first; one of a kind, and of a load.
+     * What is amiss at the end of a quiet window, the worst first; one of a kind, and of a load. A
+     * range whose replicas have changed in its second half may be amid a move.
+     *
+     * @param changedAtNanos when the replicas of a range changed last, since zero, by its id
      */
-    public List<Lack> atEndOf(Quiet quiet) {
-        List<Lack> amiss = ofRanges();
+    public List<Lack> atEndOf(Quiet quiet, ToLongFunction<String> changedAtNanos) {
+        List<Lack> amiss = ofRanges(range -> changedAtNanos.applyAsLong(range) >= middleOf(quiet));
         amiss.addAll(ofLoads(quiet));
         return amiss;
     }
 
     /** Whether every range is led, served, and has the copies that it may have. */
     public boolean isWhole() {
-        return ofRanges().isEmpty();
+        return ofRanges(range -> false).isEmpty();
     }
 
-    private List<Lack> ofRanges() {
+    private static long middleOf(Quiet quiet) {
+        return (quiet.fromNanos() + quiet.untilNanos()) / 2;
+    }
+
+    private List<Lack> ofRanges(Predicate<String> mayMove) {
         List<Lack> amiss = new ArrayList<>();
         for (SimCluster cluster : clusters.all()) {
             Set<String> unavailable = Availability.unavailable(cluster);
@@ -87,6 +95,12 @@ public final class ClusterHealth {
                             .filter(SimNode::isReady)
                             .noneMatch(node -> cluster.serves(range.id(), node.name())));
             add(amiss, "under-replicated", cluster, range -> isShort(range, cluster, unavailable));
+            add(
+                    amiss,
+                    "amid a change of replicas",
+                    cluster,
+                    range -> isHalfDone(range)
+                            && !mayMove.test(cluster.fullName(range.id().toString())));
         }
         return amiss;
     }
@@ -106,18 +120,22 @@ public final class ClusterHealth {
         }
     }
 
-    /** Whether it has fewer copies than when the cluster began, and there are nodes for more. */
+    /**
+     * Whether one of its voters is away. A range that a decommissioning has left with fewer keeps
+     * that number (docs/decisions/0362).
+     */
     private static boolean isShort(
             RangeDescriptor range, SimCluster cluster, Set<String> unavailable) {
-        long copies = range.replicas().stream()
-                .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
-                .filter(replica -> cluster.nodeOf(replica.node())
+        return range.replicas().stream()
+                .filter(ReplicaDescriptor::isVoter)
+                .anyMatch(replica -> cluster.nodeOf(replica.node())
                         .filter(node -> !unavailable.contains(node.name()))
-                        .isPresent())
-                .count();
-        // A range that a decommissioning has left with fewer keeps that number
-        // (docs/decisions/0362).
-        return copies < range.replicas().size();
+                        .isEmpty());
+    }
+
+    private static boolean isHalfDone(RangeDescriptor range) {
+        return range.replicas().stream()
+                .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
     }
 
     /**
@@ -125,7 +143,7 @@ public final class ClusterHealth {
      * is for what was hurt to recover.
      */
     private List<Lack> ofLoads(Quiet quiet) {
-        long fromNanos = (quiet.fromNanos() + quiet.untilNanos()) / 2;
+        long fromNanos = middleOf(quiet);
         List<Lack> amiss = new ArrayList<>();
         for (LoadSpec load : loads) {
             Served served = new Served(fromNanos, quiet.untilNanos());

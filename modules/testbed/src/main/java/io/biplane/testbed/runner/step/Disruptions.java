@@ -107,6 +107,13 @@ public final class Disruptions {
         return isInForce;
     }
 
+    /** Takes back what all steps have done, but for nodes that have left their cluster. */
+    public void endAll() {
+        open.forEach(
+                disruption -> disruption.nodes.removeIf(taken -> !taken.node().isMember()));
+        end(step -> true);
+    }
+
     /** Whether one of some steps still has a node that no other step has had since. */
     public boolean keepsNode(Predicate<TimelineStep> isMeant) {
         return meant(isMeant).stream()

@@ -110,6 +110,7 @@ class FailureClassTest {
     void a_run_has_each_of_its_classes_once_and_the_worst_first() {
         List<CheckResult> checks = List.of(
                 check(CheckResult.Kind.SOMETIMES, "sometimes lease_expired", "never happened"),
+                check(CheckResult.Kind.STEP, "quiet from 9s", "a load had errors"),
                 check(CheckResult.Kind.STEP, "step kill#2", "n2 did not come up within 60 s"),
                 check(CheckResult.Kind.STEP, "step kill#5", "n4 did not come up within 60 s"),
                 check(CheckResult.Kind.ALWAYS, "no_lost_writes(kv)", "key 3: write 1-7 is lost"),
@@ -128,6 +129,7 @@ class FailureClassTest {
                         "linearizable(kv)",
                         "no_lost_writes(kv): key #: write # is lost",
                         "step kill: n# did not come up within # s",
+                        "quiet from 9s: a load had errors",
                         "sometimes lease_expired");
     }
 
