@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * How far a run got: a run in which nothing happened holds every promise.
  *
  * @param faults how often each kind of fault took effect, by verb, over all variants; of those that
- *     are {@link Search searched}
+ *     are {@link TriedFaults tried}
  * @param acknowledged operations that ended ok, of the variant that had fewest
  * @param recovery what clients had after the last fault, of the variant that had least
  * @param changes kinds of state change that any variant saw, and during which faults
@@ -85,7 +85,7 @@ public record Reach(
                 .filter(TimelineStep::disturbs)
                 .map(TimelineStep::id)
                 .collect(Collectors.toCollection(TreeSet::new));
-        long searchNanos = Search.beginsAtNanos(result.header().first());
+        long searchNanos = TriedFaults.beginsAtNanos(result.header().first());
         result.variants().stream()
                 .flatMap(Reach::effective)
                 .filter(step -> step.fromNanos() >= searchNanos)

@@ -198,7 +198,7 @@ public record Swarm(
         TreeMap<String, Integer> counts = new TreeMap<>();
         files.stream()
                 .flatMap(file -> file.header().scenarios().stream())
-                .flatMap(Search::faults)
+                .flatMap(TriedFaults::faults)
                 .forEach(step -> counts.put(step.verb().name(), 0));
         runs.forEach(run -> run.reach()
                 .faults()

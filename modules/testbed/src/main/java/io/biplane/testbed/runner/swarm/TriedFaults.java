@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * seeds, so they do not show that anything was tried. A file without faults behind its mark tries
  * the recovery from those before it, and these count.
  */
-final class Search {
-    private Search() {}
+final class TriedFaults {
+    private TriedFaults() {}
 
     /** Since the run's zero; faults that began earlier do not count. */
     static long beginsAtNanos(Scenario scenario) {
