@@ -13,12 +13,12 @@ public sealed interface Bound {
         return comparison() == Comparison.AT_LEAST || comparison() == Comparison.MORE;
     }
 
-    /** Whether it asks for one value, and this is less; of {@link TimesBefore}, a ratio. */
+    /** What values are compared with; of {@link TimesBefore} they are ratios. */
+    double limit();
+
+    /** Whether it asks for one value, and this is less. */
     default boolean isShort(double value) {
-        double limit = this instanceof Absolute absolute
-                ? absolute.limit()
-                : ((TimesBefore) this).factor();
-        return comparison() == Comparison.EQUAL && value < limit;
+        return comparison() == Comparison.EQUAL && value < limit();
     }
 
     /**
@@ -32,7 +32,12 @@ public sealed interface Bound {
      * Against {@code factor} times the same metric before the first step of the timeline: {@code <
      * 1.5x before}.
      */
-    record TimesBefore(Comparison comparison, double factor, String text) implements Bound {}
+    record TimesBefore(Comparison comparison, double factor, String text) implements Bound {
+        @Override
+        public double limit() {
+            return factor;
+        }
+    }
 
     /** Comparisons. */
     enum Comparison {
