@@ -35,6 +35,12 @@ public record RangeDescriptor(
         return false;
     }
 
+    /** Whether it is amid a change of replicas: it has a learner, or is joint. */
+    public boolean isChanging() {
+        return replicas.stream()
+                .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
+    }
+
     /** Whether one replica alone votes: it has nobody to give lease or leadership to. */
     public boolean hasOneVoter() {
         return replicas.stream().filter(ReplicaDescriptor::isVoter).count() == 1;

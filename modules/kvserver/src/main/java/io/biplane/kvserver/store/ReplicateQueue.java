@@ -141,9 +141,7 @@ final class ReplicateQueue implements StoreQueue {
 
     private Optional<Replica.ChangeReplicas> repair(
             RangeDescriptor descriptor, LivenessView liveness) {
-        boolean isHalfDone = descriptor.replicas().stream()
-                .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
-        if (isHalfDone) {
+        if (descriptor.isChanging()) {
             return Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
         }
         for (ReplicaDescriptor replica : descriptor.replicas()) {

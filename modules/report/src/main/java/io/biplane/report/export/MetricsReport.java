@@ -202,8 +202,8 @@ public final class MetricsReport implements ReportWriter {
         }
 
         private static String timestamp(long atNanos) {
-            long millis =
-                    -Math.floorDiv(-atNanos, 1_000_000); // up: a last look has a time of its own
+            // Rounded up, so that the last look has a time of its own.
+            long millis = -Math.floorDiv(-atNanos, 1_000_000);
             return String.format(
                     java.util.Locale.ROOT, "%d.%03d", ZERO_SECONDS + millis / 1000, millis % 1000);
         }

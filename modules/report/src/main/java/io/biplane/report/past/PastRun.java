@@ -217,9 +217,7 @@ public record PastRun(
     }
 
     private static String text(String unit, double value) {
-        return unit.equals("ratio")
-                ? String.format(Locale.ROOT, "%.2fx", value)
-                : Measure.text(unit(unit), value);
+        return unit.equals("ratio") ? Measure.ratio(value) : Measure.text(unit(unit), value);
     }
 
     private static Metric.Unit unit(String word) {

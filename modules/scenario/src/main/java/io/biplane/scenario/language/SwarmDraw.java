@@ -154,21 +154,17 @@ final class SwarmDraw {
         List<Tree> worth =
                 all.stream().filter(step -> isFault(step) || !hasFaults).toList();
         List<String> firm =
-                ids(worth.stream().filter(step -> after(step).isEmpty()).toList());
+                ids(worth.stream().filter(step -> Forks.awaited(step).isEmpty()).toList());
         if (firm.isEmpty()) {
             firm = ids(worth.stream()
-                    .filter(step -> after(step).filter(ids(all)::contains).isEmpty())
+                    .filter(step ->
+                            Forks.awaited(step).filter(ids(all)::contains).isEmpty())
                     .toList());
         }
         if (!firm.isEmpty() && gone.containsAll(firm)) {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
         }
         return gone;
-    }
-
-    private static Optional<String> after(Tree step) {
-        return step.at(StepKeys.AFTER.name())
-                .map(id -> id instanceof Tree.Scalar name ? name.text() : "");
     }
 
     /** Who draws what all seeds share, where they share anything. */

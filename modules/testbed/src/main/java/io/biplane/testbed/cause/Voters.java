@@ -6,6 +6,7 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +24,12 @@ public final class Voters {
         cluster.ranges().forEach(range -> place(0, cluster, range.id(), range.replicas()));
     }
 
-    /** Follows what happens in a cluster, in order of time. */
-    public void change(long atNanos, SimCluster cluster, StateChange change) {
+    /** Follows what happens on the machines of these clusters, in order of time. */
+    public void change(long atNanos, String host, StateChange change, SimClusters clusters) {
         if (change instanceof KvServerChange.ReplicasChanged changed) {
-            place(atNanos, cluster, changed.range(), changed.replicas());
+            place(atNanos, clusters.of(host), changed.range(), changed.replicas());
         } else if (change instanceof NodeChange.NodeMoved moved) {
+            SimCluster cluster = clusters.of(host);
             cluster.ranges().stream()
                     .filter(range -> range.isOn(moved.node()))
                     .forEach(range -> place(atNanos, cluster, range.id(), range.replicas()));

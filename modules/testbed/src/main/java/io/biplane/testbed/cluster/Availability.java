@@ -64,9 +64,13 @@ public final class Availability {
                 .flatMap(range -> range.replicas().stream())
                 .filter(replica ->
                         replica.isVoter() && cluster.nodeOf(replica.node()).isEmpty())
-                .map(replica -> "former node " + cluster.fullName(replica.node().toString()))
+                .map(replica -> formerName(cluster.fullName(replica.node().toString())))
                 .distinct()
                 .toList();
+    }
+
+    static String formerName(String id) {
+        return "former node " + id;
     }
 
     /** What the others show the node on a machine to be. */

@@ -140,7 +140,7 @@ public final class SimClusters {
     public String machineOf(String host, NodeId node) {
         return on(host).flatMap(cluster -> cluster.nodeOf(node))
                 .map(SimNode::name)
-                .orElseGet(() -> "former node " + beside(host, node));
+                .orElseGet(() -> Availability.formerName(beside(host, node)));
     }
 
     /** The cluster a machine is part of; empty for a client's. */

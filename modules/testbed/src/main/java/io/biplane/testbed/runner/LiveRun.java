@@ -45,9 +45,7 @@ public final class LiveRun implements AutoCloseable {
                 List.of(),
                 scenario.environment().disk().sync().toString(),
                 world.clusters()::machineOf,
-                (atNanos, host, change) -> world.clusters()
-                        .on(host)
-                        .ifPresent(cluster -> voters.change(atNanos, cluster, change)));
+                (atNanos, host, change) -> voters.change(atNanos, host, change, world.clusters()));
         this.targets = new TargetResolver(
                 scenario, world.clusters(), world.loads()::gatewayOf, simulation()::random);
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);

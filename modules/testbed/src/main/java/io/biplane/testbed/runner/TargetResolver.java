@@ -19,6 +19,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -344,10 +345,7 @@ final class TargetResolver {
     private List<SimNode> facing(Target.Group group, Others others) {
         List<SimCluster> faced = others.named().stream()
                 .filter(host -> !others.beside().contains(host))
-                .map(host -> Loads.isOfClients(host)
-                        ? scenario.load(Loads.loadOf(host)).orElseThrow().virtualCluster()
-                        : host)
-                .map(clusters::of)
+                .map(host -> StepEffects.clusterOf(host, scenario.loads(), clusters))
                 .toList();
         return membersOf(group).stream()
                 .filter(node -> faced.isEmpty()

@@ -109,9 +109,7 @@ final class VariantRun implements AutoCloseable {
                 (at, host, change) -> {
                     recording.change(at, simulation().nowNanos(), host, change);
                     facts.change(at, host, change);
-                    world.clusters()
-                            .on(host)
-                            .ifPresent(cluster -> voters.change(at, cluster, change));
+                    voters.change(at, host, change, world.clusters());
                     if (at >= 0) {
                         observer.change(at, host, change);
                         SelfEnded.words(host, change).ifPresent(note -> observer.note(at, note));

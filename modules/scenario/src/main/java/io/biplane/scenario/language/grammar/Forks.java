@@ -87,13 +87,18 @@ public final class Forks {
             if (beginsBehind(link.get(), fork)) {
                 return true;
             }
-            link = text(link.get(), StepKeys.AFTER.name())
+            link = awaited(link.get())
                     .flatMap(id -> timeline.stream()
                             .filter(other ->
                                     text(other, StepKeys.ID.name()).equals(Optional.of(id)))
                             .findFirst());
         }
         return false;
+    }
+
+    /** The id of the step that one comes {@code after}. */
+    public static Optional<String> awaited(Tree step) {
+        return text(step, StepKeys.AFTER.name());
     }
 
     private static Optional<String> text(Tree step, String key) {

@@ -62,7 +62,8 @@ public final class WorkloadKeys {
             new Drawable<>(Quantities.PERCENT),
             "0",
             "Share of operations that change the table: one without rows and with other columns takes"
-                    + " its place, or its index is dropped or made, in percent (records). That the table is missing meanwhile is an answer, and no error.");
+                    + " its place, or its index is dropped or made, in percent (records)."
+                    + " That the table is missing meanwhile is an answer, and no error.");
     public static final SchemaKey<Integer> LISTS = defaulted(
             "lists",
             new Drawable<>(Quantities.count("list-count", 1, 10_000)),

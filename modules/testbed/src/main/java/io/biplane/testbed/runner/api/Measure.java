@@ -36,4 +36,9 @@ public record Measure(String name, Metric.Unit unit, OptionalDouble value, Good 
                 ? String.format(Locale.ROOT, "%.2fs", nanos / 1e9)
                 : String.format(Locale.ROOT, "%.1fms", nanos / 1e6);
     }
+
+    /** One value against another, for people: {@code 1.17x}. */
+    public static String ratio(double value) {
+        return String.format(Locale.ROOT, "%.2fx", value);
+    }
 }

@@ -99,7 +99,7 @@ public final class ClusterHealth {
                     amiss,
                     "amid a change of replicas",
                     cluster,
-                    range -> isHalfDone(range)
+                    range -> range.isChanging()
                             && !mayMove.test(cluster.fullName(range.id().toString())));
         }
         return amiss;
@@ -131,11 +131,6 @@ public final class ClusterHealth {
                 .anyMatch(replica -> cluster.nodeOf(replica.node())
                         .filter(node -> !unavailable.contains(node.name()))
                         .isEmpty());
-    }
-
-    private static boolean isHalfDone(RangeDescriptor range) {
-        return range.replicas().stream()
-                .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
     }
 
     /**

@@ -195,12 +195,18 @@ public final class StepEffects {
     /** The nodes of each side. */
     public List<List<String>> withoutClients(List<List<String>> sides) {
         return sides.stream()
-                .map(side ->
-                        side.stream().filter(host -> loadOn(host).isEmpty()).toList())
+                .map(side -> side.stream()
+                        .filter(host -> loadOn(host, loads).isEmpty())
+                        .toList())
                 .toList();
     }
 
-    private Optional<LoadSpec> loadOn(String host) {
+    /** The cluster that a machine is part of, or that the clients on it talk to. */
+    public static SimCluster clusterOf(String host, List<LoadSpec> loads, SimClusters clusters) {
+        return clusters.of(loadOn(host, loads).map(LoadSpec::virtualCluster).orElse(host));
+    }
+
+    private static Optional<LoadSpec> loadOn(String host, List<LoadSpec> loads) {
         return loads.stream()
                 .filter(load -> Loads.hostOf(load.name()).equals(host))
                 .findFirst();
@@ -214,7 +220,7 @@ public final class StepEffects {
                 .filter(side -> nodes.get(side).isEmpty())
                 .boxed()
                 .flatMap(side -> sides.get(side).stream())
-                .flatMap(host -> loadOn(host).stream())
+                .flatMap(host -> loadOn(host, loads).stream())
                 .toList();
         return facing.stream().anyMatch(load -> faced.contains(clusters.of(load.virtualCluster())))
                 ? List.of()
@@ -227,8 +233,7 @@ public final class StepEffects {
     private boolean areStrangers(List<List<String>> sides) {
         List<SimCluster> all = sides.stream()
                 .flatMap(side -> side.stream()
-                        .map(host -> clusters.of(
-                                loadOn(host).map(LoadSpec::virtualCluster).orElse(host)))
+                        .map(host -> clusterOf(host, loads, clusters))
                         .distinct())
                 .toList();
         return all.stream().distinct().count() == all.size();

@@ -39,8 +39,7 @@ final class TriedFaults {
         if (step.trigger() instanceof StepTrigger.After after) {
             return after.delayNanos()
                     + scenario.timeline().stream()
-                            .filter(other -> other.id().equals(after.stepId())
-                                    || other.group().equals(after.stepId()))
+                            .filter(other -> other.isCalled(after.stepId()))
                             .mapToLong(other -> earliestNanos(other, scenario)
                                     + other.forNanos().orElse(0))
                             .max()

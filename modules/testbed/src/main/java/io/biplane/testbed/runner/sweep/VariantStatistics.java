@@ -10,7 +10,6 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -89,7 +88,7 @@ public record VariantStatistics(
     public record Values(Metric.Unit unit, boolean isRatio, MeasureDistribution distribution) {
         /** A value as people read it. */
         public String text(double value) {
-            return isRatio ? String.format(Locale.ROOT, "%.2fx", value) : Measure.text(unit, value);
+            return isRatio ? Measure.ratio(value) : Measure.text(unit, value);
         }
     }
 
@@ -169,9 +168,9 @@ public record VariantStatistics(
             isRatio = result.threshold().bound() instanceof Bound.TimesBefore;
             add(result.value(), seed);
             Bound bound = result.threshold().bound();
-            boolean isShort =
-                    good == Measure.Good.LARGE || result.value().stream().anyMatch(bound::isShort);
-            good = bound.asksForMore() || isShort ? Measure.Good.LARGE : Measure.Good.SMALL;
+            if (bound.asksForMore() || result.value().stream().anyMatch(bound::isShort)) {
+                good = Measure.Good.LARGE;
+            }
         }
 
         private void add(OptionalDouble value, long seed) {
