@@ -93,7 +93,10 @@ final class StatementRunner {
         return new PlanSource.Request(
                 statement,
                 prepared.sql(),
-                prepared.parsed().placeholderCount(),
+                // What is declared is sent, whether the statement uses it or not.
+                Math.max(
+                        prepared.parsed().placeholderCount(),
+                        prepared.declared().size()),
                 prepared.declared(),
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
@@ -149,11 +152,8 @@ final class StatementRunner {
 
     private StatementResult begin(Statement.Begin begin, WorkCounters work) {
         if (transaction.isOfBatch()) {
-            // The session's default may be overruled; what the batch itself has said may not.
-            if (!variables.isReadOnly()) {
-                begin.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, 0));
-            }
-            transaction.keep(begin.isReadOnly());
+            begin.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, 0));
+            transaction.keep();
             return StatementResult.done("BEGIN", work);
         }
         if (transaction.state() == SessionState.IN_TRANSACTION) {

@@ -48,6 +48,9 @@ final class TransactionScope {
         /** Empty if the server has not kept the catalog by which the first was planned. */
         private Optional<CatalogSnapshot> atFirst = Optional.empty();
 
+        /** Also true behind a query of no table. */
+        private boolean hasQueried;
+
         boolean areAsKnown(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
             boolean isFirst = used.isEmpty();
             if (isFirst) {
@@ -89,6 +92,7 @@ final class TransactionScope {
      * @param catalog what the server knows now
      */
     void uses(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
+        knownTables.hasQueried = true;
         // One that has changed the catalog has read it at its own instant.
         if (changed.isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
             throw restart(SCHEMA_CHANGED).toException();
@@ -138,17 +142,21 @@ final class TransactionScope {
     }
 
     /** BEGIN within a batch: its transaction stays open after it. */
-    void keep(Optional<Boolean> isReadOnly) {
-        open = open.map(of ->
-                new Open(of.kv(), isReadOnly.orElse(of.isReadOnly()), of.startMicros(), false));
+    void keep() {
+        open = open.map(of -> new Open(of.kv(), of.isReadOnly(), of.startMicros(), false));
     }
 
-    /** From here on writes are refused; 25001 if they are and should not be. */
+    /**
+     * Whether writes are refused from here on; 25001 if they are allowed again behind a query.
+     * Source: PostgreSQL's {@code check_transaction_read_only}.
+     */
     void setReadOnly(boolean isReadOnly, int position) {
-        if (!isReadOnly && open.filter(Open::isReadOnly).isPresent()) {
+        if (!isReadOnly
+                && knownTables.hasQueried
+                && open.filter(Open::isReadOnly).isPresent()) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
-                    "cannot set transaction read-write mode inside a read-only transaction",
+                    "transaction read-write mode must be set before any query",
                     position);
         }
         open = open.map(of -> new Open(of.kv(), isReadOnly, of.startMicros(), of.isOfBatch()));
@@ -160,6 +168,7 @@ final class TransactionScope {
         changed = Optional.empty();
         madeTables.clear();
         knownTables.used.clear();
+        knownTables.hasQueried = false;
         state = SessionState.IDLE;
     }
 

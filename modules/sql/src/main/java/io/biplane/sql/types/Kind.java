@@ -206,6 +206,11 @@ public abstract class Kind {
     /** The inverse of {@link #toBinary}; fails with 22P03. */
     public abstract Object fromBinary(byte[] bytes);
 
+    /** The same of bytes that a client binds, which may mean what no value here does (22008). */
+    public Object fromParameter(byte[] bytes) {
+        return fromBinary(bytes);
+    }
+
     /** Bytes of {@link #toBinary}, -1 if they differ. Source: {@code pg_type.typlen}. */
     public int binaryLength() {
         return -1;

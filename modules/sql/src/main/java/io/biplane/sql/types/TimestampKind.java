@@ -1,5 +1,6 @@
 package io.biplane.sql.types;
 
+import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.types.style.TextStyle;
 
 import java.util.List;
@@ -73,5 +74,15 @@ final class TimestampKind extends Kind.OfLong {
                         this, TIMESTAMP, Conversion.Context.ASSIGNMENT, value -> value))
                 : List.of(new Conversion(
                         this, TIMESTAMPTZ, Conversion.Context.IMPLICIT, value -> value));
+    }
+
+    /** The ends of the range are PostgreSQL's infinities, which no timestamp here is. */
+    @Override
+    public Object fromParameter(byte[] bytes) {
+        Long micros = (Long) fromBinary(bytes);
+        if (micros == Long.MAX_VALUE || micros == Long.MIN_VALUE) {
+            throw DataErrors.fieldOutOfRange("infinity");
+        }
+        return micros;
     }
 }

@@ -5,6 +5,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.protocol.SessionView;
@@ -35,6 +36,9 @@ final class ClientSession {
 
     /** Statements by name, as the session has them; not all need to be here. */
     private final TreeMap<String, PreparedStatements.Prepared> prepared = new TreeMap<>();
+
+    /** Prepared texts that the session does not know: a COPY, or no statement at all. */
+    private final TreeMap<String, Optional<CopyStatement>> own = new TreeMap<>();
 
     private SortedMap<String, String> reported = Collections.emptySortedMap();
     private SessionState state = SessionState.IDLE;
@@ -78,6 +82,10 @@ final class ClientSession {
         return portals;
     }
 
+    TreeMap<String, Optional<CopyStatement>> own() {
+        return own;
+    }
+
     SessionState state() {
         return state;
     }
@@ -93,6 +101,9 @@ final class ClientSession {
     /** Keeps the names of statements as the session has them, also after SQL has changed them. */
     private void remember(SessionCall call, CallReply reply) {
         String tag = reply.result().commandTag();
+        if (tag.equals("DEALLOCATE ALL") || tag.equals("DISCARD ALL")) {
+            own.clear();
+        }
         if (tag.startsWith("DEALLOCATE") || tag.startsWith("DISCARD")) {
             prepared.clear();
         } else if (call instanceof SessionCall.Forget forget) {

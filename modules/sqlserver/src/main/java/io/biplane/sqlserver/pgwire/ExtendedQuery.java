@@ -21,7 +21,6 @@ import io.biplane.sqlserver.pgwire.message.ServerStream;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -32,8 +31,6 @@ import java.util.function.Function;
 final class ExtendedQuery implements CopyTransfer.Owner {
     private final ClientSession session;
     private final Conversation.Phase after;
-    /** Prepared texts that the session does not know: a COPY, or no statement at all. */
-    private final TreeMap<String, Optional<CopyStatement>> own = new TreeMap<>();
 
     private boolean isSkipping;
     private boolean isInBatch;
@@ -127,7 +124,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
      * If it fails there is no unnamed statement any more: what follows must not run the one before.
      */
     private Promise<Conversation.Phase> parseUnnamed(FrontendMessage.Parse parse) {
-        own.remove(parse.name());
+        session.own().remove(parse.name());
         try {
             return parse(parse);
         } catch (SqlException failure) {
@@ -145,13 +142,13 @@ final class ExtendedQuery implements CopyTransfer.Owner {
         }
         Optional<CopyStatement> copy = pieces.stream().findFirst().flatMap(ScriptPhase::copy);
         if (pieces.isEmpty() || copy.isPresent()) {
-            own.put(parse.name(), copy);
+            session.own().put(parse.name(), copy);
             session.output().signal('1');
             return goOn();
         }
         List<SqlType> declared = ParameterDecoder.types(parse.parameterOids());
         return call(new SessionCall.Prepare(parse.name(), parse.sql(), declared), reply -> {
-            own.remove(parse.name());
+            session.own().remove(parse.name());
             session.output().signal('1');
             return goOn();
         });
@@ -162,9 +159,9 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             throw new SqlException(
                     SqlState.DUPLICATE_CURSOR, "cursor \"" + bind.portal() + "\" already exists");
         }
-        if (own.containsKey(bind.statement())) {
+        if (session.own().containsKey(bind.statement())) {
             ParameterDecoder.decode(bind, List.of(), session.style());
-            return bound(bind.portal(), new Portal(own.get(bind.statement())));
+            return bound(bind.portal(), new Portal(session.own().get(bind.statement())));
         }
         return with(bind.statement(), statement -> {
             List<Object> values = ParameterDecoder.decode(
@@ -206,7 +203,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             describe(portal(describe.name()).encoder());
             return goOn();
         }
-        if (own.containsKey(describe.name())) {
+        if (session.own().containsKey(describe.name())) {
             describe(List.of(), List.of());
             return goOn();
         }
@@ -308,7 +305,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             session.output().signal('3');
             return goOn();
         }
-        own.remove(close.name());
+        session.own().remove(close.name());
         return call(new SessionCall.Forget(close.name()), reply -> {
             session.output().signal('3');
             return goOn();

@@ -66,6 +66,6 @@ final class ParameterDecoder {
     private static Object value(Kind kind, byte[] bytes, boolean isBinary, TextStyle style) {
         // Text is the same in both formats, and has to be right in both.
         boolean isText = !isBinary || kind.category() == Kind.Category.STRING;
-        return isText ? kind.parse(Utf8.decode(bytes), style) : kind.fromBinary(bytes);
+        return isText ? kind.parse(Utf8.decode(bytes), style) : kind.fromParameter(bytes);
     }
 }
