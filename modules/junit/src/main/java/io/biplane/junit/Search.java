@@ -155,8 +155,9 @@ final class Search {
                     + String.join(", and with none ", never));
         }
         if (results.stream().allMatch(one -> one.verdict() == SwarmRun.Verdict.VACUOUS)) {
-            throw failure("vacuous: with no seed an operation was acknowledged and a fault of the"
-                    + " scenario took effect");
+            throw failure(
+                    "vacuous: with no seed an operation was acknowledged and a fault of the"
+                            + " scenario took effect; it needs a load, also where the test sends statements");
         }
         results.stream()
                 .filter(one -> one.verdict() == SwarmRun.Verdict.RAN_OUT)

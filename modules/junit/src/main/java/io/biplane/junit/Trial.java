@@ -19,6 +19,8 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -28,6 +30,7 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.driven.DrivenRun;
@@ -49,6 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs a test with one seed: once for each variant that is compared. */
 final class Trial {
@@ -130,8 +134,13 @@ final class Trial {
         RunHeader header = header(file, seed, part);
         folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
         Iterator<Scenario> variants = header.scenarios().iterator();
+        List<TimelineStep> written = (part.isWhole() ? header : header(plan.file(), seed, part))
+                .first()
+                .timeline();
         Supplier<Run> next = () -> untilOneThrows(
-                variants, request(header, folder), () -> new Leader(file, seed, part));
+                variants,
+                request(header, folder),
+                () -> new Leader(file, seed, new TestTrace(part, written)));
         Run told = next.get();
         // A known bug in one variant says nothing of those behind it.
         while (variants.hasNext() && plan.isKnownBug(told.result())) {
@@ -163,6 +172,7 @@ final class Trial {
             claims.addAll(leader.claims, leader.thrown.isEmpty());
             if (leader.thrown.isEmpty()) {
                 claimBounds(result);
+                claimSteps(result, leader.trace);
                 counted.add(result);
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
@@ -203,6 +213,32 @@ final class Trial {
                     judged(bound.threshold(), result.variant()),
                     bound.outcome() != Outcome.UNKNOWN);
         }
+    }
+
+    /** Else a test would find that what never takes place does no harm. */
+    private void claimSteps(VariantResult result, TestTrace trace) {
+        String with = with(result.variant().label());
+        for (StepOutcome step : result.findings().steps()) {
+            if (!step.isDrawn()) {
+                claims.add(
+                        "step " + step.group() + " fired" + with,
+                        step.ending() != StepOutcome.Ending.NEVER_FIRED);
+            }
+        }
+        for (CheckResult check : result.findings().checks()) {
+            if (check.kind() == CheckResult.Kind.STEP) {
+                claims.add(
+                        "there was an answer to judge " + check.name() + " by" + with,
+                        check.outcome() != Outcome.UNKNOWN);
+            }
+        }
+        List<String> effective = result.findings().effective(result.course().faults()).stream()
+                .map(FaultWindow::step)
+                .toList();
+        trace.begun().stream()
+                .filter(step -> step.verb().facts().fault())
+                .forEach(step -> claims.add(
+                        "a fault of the test took effect" + with, effective.contains(step.id())));
     }
 
     /** The claim that a bound was tried. */
@@ -261,10 +297,10 @@ final class Trial {
         private Course course = Course.NONE;
         private Optional<Throwable> thrown = Optional.empty();
 
-        Leader(ScenarioFile file, long seed, Part part) {
+        Leader(ScenarioFile file, long seed, TestTrace trace) {
             this.file = file;
             this.seed = seed;
-            this.trace = new TestTrace(part);
+            this.trace = trace;
         }
 
         @Override
@@ -303,7 +339,7 @@ final class Trial {
             thrown = RunningTest.lead(
                     run,
                     () -> new StepReader(
-                            "Chaos", file.expanded(seed, run.scenario().variant()), seed),
+                            "Chaos", file.expanded(seed, run.scenario().variant()), run.scenario()),
                     claims,
                     trace,
                     body::run);
@@ -328,7 +364,10 @@ final class Trial {
         /** A test may heal as the last thing it does; the nodes then get the time to start. */
         private void awaitEnds(DrivenRun run) {
             long latest = run.nowNanos() + STARTING_NANOS_MAX;
-            for (String end : trace.ends()) {
+            Stream<String> healed = trace.begun().stream()
+                    .filter(step -> step.verb().facts().takesFor() && !run.isInForce(step.id()))
+                    .map(TimelineStep::id);
+            for (String end : Stream.concat(trace.ends().stream(), healed).toList()) {
                 while (run.nowNanos() < latest
                         && run.window(end)
                                 .filter(one -> one.untilNanos().isEmpty())

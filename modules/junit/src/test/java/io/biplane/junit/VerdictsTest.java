@@ -13,6 +13,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 import io.biplane.kernel.sim.HostSpec;
@@ -33,6 +34,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -133,6 +135,41 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", "timeline=[{ when: dead(n3), id: late, mark: m }]"})
+        void never_fired() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "expect={}",
+                    "timeline=[{ at: 1s, pause: all_nodes }, { at: 2s, id: ask, sql: { statement: SELECT 1, rows: [2] } }, { at: 2500ms, kill: all_nodes }]"
+                })
+        void never_answered() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = {"clusters.*.spare_nodes=1", "strict=false"})
+        void fault_of_nobody(Chaos chaos, SimClock clock) {
+            chaos.kill("n4");
+            clock.run("100ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void times_of_nothing(Load load, SimClock clock) {
+            clock.run("100ms");
+            assertThat(load.since(Duration.ofMinutes(1)).p99()).isLessThan(Duration.ofSeconds(1));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void lost_for_refused(Chaos chaos, Sql sql) {
+            sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
+            chaos.stallDisk("all_nodes");
+            sql.refusal("INSERT INTO t VALUES (1)");
+        }
+
+        @BiplaneTest(seeds = 1)
         void begun_for_nothing(Sql sql) {
             sql.execute("BEGIN");
         }
@@ -219,6 +256,11 @@ class VerdictsTest {
             never_in_a_swarm      | vacuous: with none of 1 seeds snapshot_sent happened
             nothing_to_judge      | vacuous: with none of 1 seeds there was something to judge 'kv.span.p99
             behind_the_horizon    | no client would meet 'kill': they have stopped at the scenario's horizon of 3s
+            never_fired           | vacuous: with none of 1 seeds step late fired
+            never_answered        | there was an answer to judge step ask by
+            fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
+            times_of_nothing      | an operation of kv was due in the time that the test asks about
+            lost_for_refused      | is not refused, and may have been carried out
             begun_for_nothing     | 'BEGIN' would do nothing
             not_awaited           | alone waits for nothing
             no_time_but_a_step    | the test lets no time pass

@@ -45,7 +45,7 @@ final class SessionWorld implements AutoCloseable {
         this.border = new Border(cluster, link, plan.home());
         this.console = new Console(
                 run,
-                new StepReader("\\fault", plan.scenario(), plan.seed()),
+                new StepReader("\\fault", plan.scenario(), scenario),
                 tempo.apply(cluster),
                 plan.home());
         run.setUp();

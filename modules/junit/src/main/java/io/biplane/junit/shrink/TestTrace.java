@@ -5,7 +5,10 @@ import io.biplane.scenario.timeline.TimelineStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a test did to its run, and whether it looked at what clients got. Made for each run; for the
@@ -16,16 +19,25 @@ public final class TestTrace {
     public static final long STEP_NANOS = 1_000L;
 
     private final Part part;
+    private final Set<String> written;
     private final List<TimelineStep> begun = new ArrayList<>();
-    /** Steps that the test began so far, with those left out: the next has the next number. */
-    private int stepCount;
+    /** Ids of the steps that the test began so far, with those left out. */
+    private final List<String> steps = new ArrayList<>();
     /** Of others that end them. */
-    private int endCount;
+    private final List<String> ends = new ArrayList<>();
 
     private boolean isAboutClients;
 
-    /** @param part what takes place */
-    public TestTrace(Part part) {
+    /**
+     * Of one run.
+     *
+     * @param part what takes place
+     * @param written the file's steps, also those that the part leaves out
+     */
+    public TestTrace(Part part, List<TimelineStep> written) {
+        this.written = written.stream()
+                .flatMap(step -> Stream.of(step.id(), step.group()))
+                .collect(Collectors.toCollection(TreeSet::new));
         this.part = part;
     }
 
@@ -33,10 +45,11 @@ public final class TestTrace {
         return part;
     }
 
-    /** The id of the next step: {@code fault-1} and so on. */
+    /**
+     * The id of the next step: {@code fault-1} and so on, unless a step of the file is called so.
+     */
     public String nextStep() {
-        stepCount++;
-        return "fault-" + stepCount;
+        return next("fault-", steps);
     }
 
     /**
@@ -44,22 +57,27 @@ public final class TestTrace {
      * how many there are depends on what is left out.
      */
     public String nextEnd() {
-        endCount++;
-        return endId(endCount);
+        return next("end-", ends);
     }
 
     /** The ids of those so far. */
     public List<String> ends() {
-        return IntStream.rangeClosed(1, endCount).mapToObj(TestTrace::endId).toList();
+        return List.copyOf(ends);
     }
 
-    private static String endId(int number) {
-        return "end-" + number;
+    private String next(String prefix, List<String> given) {
+        int number = given.size();
+        String id;
+        do {
+            id = prefix + ++number;
+        } while (given.contains(id) || written.contains(id));
+        given.add(id);
+        return id;
     }
 
     /** The time that has passed for the test's steps to begin. */
     public long nanosOfSteps() {
-        return (stepCount + endCount) * STEP_NANOS;
+        return (steps.size() + ends.size()) * STEP_NANOS;
     }
 
     /** The step as it is to be read; empty when it is left out. */

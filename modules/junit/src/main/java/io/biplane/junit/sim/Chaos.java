@@ -51,7 +51,10 @@ public interface Chaos {
         return inject("drain: " + node);
     }
 
-    /** Ends all faults, and starts what is down. */
+    /**
+     * Ends all faults, and starts what is down; what the test has drained, too, as
+     * {@link Fault#heal} does.
+     */
     void healAll();
 
     private static String listed(String nodes) {

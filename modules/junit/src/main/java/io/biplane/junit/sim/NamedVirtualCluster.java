@@ -13,7 +13,11 @@ record NamedVirtualCluster(String name) implements VirtualCluster {
 
     @Override
     public String version() {
-        var clusters = RunningTest.here().run().clusters();
-        return clusters.of(name).activeVersion(clusters.within(name)).toString();
+        return RunningTest.here()
+                .run()
+                .clusters()
+                .of(name)
+                .activeVersion(RunSql.address(name))
+                .toString();
     }
 }

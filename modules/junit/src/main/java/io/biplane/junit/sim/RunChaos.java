@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,12 +42,14 @@ final class RunChaos implements Chaos {
         down.removeAll(running());
         if (!down.isEmpty()) {
             return new Down(
-                    List.copyOf(down),
+                    nodes().filter(node -> down.contains(node.name()))
+                            .map(Taken::new)
+                            .toList(),
                     Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
-                ? new Drained(id, read.verb().facts().takesFor())
-                : new Lasting(id);
+                ? new Drained(read)
+                : new Lasting(read);
     }
 
     /** Else a test could find that clients have not noticed. */
@@ -63,12 +66,18 @@ final class RunChaos implements Chaos {
     public void healAll() {
         end("heal: {}");
         RunningTest test = RunningTest.here();
+        List<TimelineStep> leaving = test.trace().begun().stream()
+                .filter(step -> LEAVING.contains(step.verb().effect()))
+                .toList();
         // The verb leaves them to their 'for', which may outlast the test.
-        test.trace().begun().stream()
-                .filter(step -> step.forNanos().isPresent()
-                        && LEAVING.contains(step.verb().effect()))
+        leaving.stream()
+                .filter(step -> step.forNanos().isPresent())
                 .forEach(step -> release(step.id()));
         restart(node -> !node.isRunning());
+        // Last, as a drain that is under way may need the others.
+        leaving.stream()
+                .filter(step -> test.run().keepsNode(step.id()))
+                .forEach(step -> new Drained(step).heal());
     }
 
     /** Takes back what a step does to processes, unless its nodes are on their way back. */
@@ -137,21 +146,29 @@ final class RunChaos implements Chaos {
         }
     }
 
-    /** Something that goes on, by the id of its step. */
-    private record Lasting(String step) implements Fault {
+    private static Optional<FaultWindow> window(TimelineStep step) {
+        return RunningTest.here().run().window(step.id());
+    }
+
+    private static boolean isDone(TimelineStep step) {
+        return window(step).filter(window -> window.untilNanos().isPresent()).isPresent();
+    }
+
+    /** Something that goes on. */
+    private record Lasting(TimelineStep step) implements Fault {
         @Override
         public boolean isOver() {
-            return RunningTest.here()
-                    .run()
-                    .window(step)
-                    .filter(window -> window.untilNanos().isPresent())
-                    .isPresent();
+            return isDone(step);
         }
 
         @Override
         public void heal() {
-            if (!isOver()) {
-                end("heal: " + step);
+            // Its nodes may be on their way back.
+            boolean hasEnded = step.verb().facts().takesFor()
+                    && window(step).isPresent()
+                    && !RunningTest.here().run().isInForce(step.id());
+            if (!isOver() && !hasEnded) {
+                end("heal: " + step.id());
             }
         }
     }
@@ -159,36 +176,63 @@ final class RunChaos implements Chaos {
     /**
      * A drain, with or without an end of the process; nothing but a restart takes it back. Or a
      * kill that the budget holds back.
-     *
-     * @param isHealable whether the verb {@code heal} takes its step
      */
-    private record Drained(String step, boolean isHealable) implements Fault {
+    private record Drained(TimelineStep step) implements Fault {
         @Override
         public boolean isOver() {
-            return new Lasting(step).isOver();
+            boolean isDown =
+                    step.verb().endsAtOnce() && RunningTest.here().run().keepsNode(step.id());
+            return isDone(step) && !isDown;
         }
 
         @Override
         public void heal() {
             RunningTest test = RunningTest.here();
-            if (test.run().window(step).isEmpty()) {
+            boolean isHealable = step.verb().facts().takesFor();
+            if (window(step).isEmpty()) {
                 if (!isHealable) {
-                    throw new TestMistake("the scenario's budget holds " + step + " back, and a"
-                            + " drain is not given up: heal what it waits for, and await its end");
+                    throw new TestMistake(
+                            "the scenario's budget holds " + step.id() + " back, and a"
+                                    + " drain is not given up: heal what it waits for, and await its end");
                 }
-                end("heal: " + step);
+                end("heal: " + step.id());
                 return;
             }
-            if (!isOver() && isHealable) {
-                release(step);
+            if (!isDone(step) && isHealable) {
+                release(step.id());
                 return;
             }
             test.runUntil(
-                    this::isOver, DrainOptions.DEFAULT.drainWait().toNanos(), RunClock.LOOK_NANOS);
-            List<String> drained =
-                    test.run().window(step).map(FaultWindow::machines).orElse(List.of());
-            restart(node ->
-                    drained.contains(node.name()) && (!node.isRunning() || node.isDraining()));
+                    () -> isDone(step),
+                    DrainOptions.DEFAULT.drainWait().toNanos(),
+                    RunClock.LOOK_NANOS);
+            if (test.run().keepsNode(step.id())) {
+                List<String> drained = window(step).orElseThrow().machines();
+                restart(node ->
+                        drained.contains(node.name()) && (!node.isRunning() || node.isDraining()));
+            }
+        }
+    }
+
+    /** A node whose process a step has ended; what befalls its next one is not that step's. */
+    private static final class Taken {
+        private final SimNode node;
+        private final BooleanSupplier isTakenOver;
+        private Optional<BooleanSupplier> hasEndedAgain = Optional.empty();
+
+        Taken(SimNode node) {
+            this.node = node;
+            this.isTakenOver = node.isTakenOverFromNow();
+            node.whenRunning(() -> hasEndedAgain = Optional.of(node.isTakenOverFromNow()));
+        }
+
+        boolean isBack() {
+            return node.isReady()
+                    || hasEndedAgain.filter(BooleanSupplier::getAsBoolean).isPresent();
+        }
+
+        boolean isKept() {
+            return !isTakenOver.getAsBoolean();
         }
     }
 
@@ -197,16 +241,17 @@ final class RunChaos implements Chaos {
      *
      * @param limited their step, if it has a {@code for}
      */
-    private record Down(List<String> names, Optional<String> limited) implements Fault {
+    private record Down(List<Taken> taken, Optional<String> limited) implements Fault {
         @Override
         public boolean isOver() {
-            return nodes().filter(node -> names.contains(node.name())).allMatch(SimNode::isReady);
+            return taken.stream().allMatch(Taken::isBack);
         }
 
         @Override
         public void heal() {
             limited.ifPresent(RunChaos::release);
-            restart(node -> names.contains(node.name()) && !node.isRunning());
+            restart(node -> !node.isRunning()
+                    && taken.stream().anyMatch(one -> one.node == node && one.isKept()));
         }
     }
 }

@@ -82,7 +82,8 @@ final class RunCluster implements Cluster {
         if (!isKnown) {
             throw new TestMistake("there is no virtual cluster '" + name + "'");
         }
-        return new NamedVirtualCluster(name);
+        return new NamedVirtualCluster(
+                name.equals("system") ? RunningTest.here().system() : name);
     }
 
     /** Whether a statement has made it since the run began. */

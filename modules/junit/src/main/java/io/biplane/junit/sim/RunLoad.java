@@ -44,12 +44,25 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
         return new Samples.Window(fromNanos, Long.MAX_VALUE);
     }
 
+    /** Of nothing all times are zero. A test may ask too early, as long as it asks later, too. */
+    private Samples judged() {
+        Samples all = withWaiting();
+        OperationTotal total = all.total("", window());
+        RunningTest.here()
+                .claims()
+                .add(
+                        "an operation of " + all.load()
+                                + " was due in the time that the test asks about",
+                        total.ok() + total.errors() > 0);
+        return all;
+    }
+
     private OperationTotal total() {
         return samples().total("", window());
     }
 
     private LatencySummary latency() {
-        return withWaiting().total("", window()).response();
+        return judged().total("", window()).response();
     }
 
     @Override
@@ -59,6 +72,7 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public long errors() {
+        judged();
         return total().errors();
     }
 
@@ -74,7 +88,7 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public Duration unavailable() {
-        return Duration.ofNanos(withWaiting().longestGap("", window()).nanos());
+        return Duration.ofNanos(judged().longestGap("", window()).nanos());
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.Comparator;
@@ -66,10 +68,15 @@ record RunSql(String virtualCluster) implements Sql {
     @Override
     public String refusal(String sql) {
         StatementResult result = run(sql);
-        return result.error()
+        SqlError error = result.error()
                 .orElseThrow(() ->
-                        new AssertionError("'" + sql + "' succeeds with " + result.commandTag()))
-                .code();
+                        new AssertionError("'" + sql + "' succeeds with " + result.commandTag()));
+        if (error.state() == SqlState.CONNECTION_FAILURE
+                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+            throw new AssertionError(
+                    "'" + sql + "' is not refused, and may have been carried out: " + error);
+        }
+        return error.code();
     }
 
     private StatementResult successOf(String sql) {
@@ -99,9 +106,7 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult run(String sql, Request request) {
         RunningTest test = RunningTest.here();
         SimCluster cluster = test.run().clusters().of(virtualCluster);
-        String address = cluster.config().virtualized()
-                ? test.run().clusters().within(virtualCluster)
-                : "system";
+        String address = address(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
         if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
@@ -113,6 +118,17 @@ record RunSql(String virtualCluster) implements Sql {
             throw new AssertionError(node.name() + " has not answered within 30s: '" + sql + "'");
         }
         return answer.get();
+    }
+
+    /**
+     * What a virtual cluster is called within its cluster; one that is not virtualized has one
+     * alone.
+     */
+    static String address(String virtualCluster) {
+        SimClusters clusters = RunningTest.here().run().clusters();
+        return clusters.of(virtualCluster).config().virtualized()
+                ? clusters.within(virtualCluster)
+                : "system";
     }
 
     /** The first of those that reach most others; one that drains only if there is no other. */

@@ -87,7 +87,11 @@ public final class RunningTest {
         };
         return lead(
                 new RunningTest(
-                        Optional.empty(), simulation, none, claims, new TestTrace(Part.WHOLE)),
+                        Optional.empty(),
+                        simulation,
+                        none,
+                        claims,
+                        new TestTrace(Part.WHOLE, List.of())),
                 test);
     }
 
@@ -240,6 +244,11 @@ public final class RunningTest {
         return Optional.of(run().scenario().loads())
                 .filter(loads -> !loads.isEmpty())
                 .map(loads -> loads.get(0).virtualCluster())
-                .orElse("system");
+                .orElseGet(this::system);
+    }
+
+    /** The system virtual cluster of the first cluster. */
+    String system() {
+        return run().clusters().all().get(0).fullName("system");
     }
 }

@@ -38,7 +38,7 @@ public interface Sql {
     /**
      * The SQLSTATE with which a statement is refused: {@code 23505}.
      *
-     * @throws AssertionError when it succeeds
+     * @throws AssertionError when it succeeds, or nobody knows whether it has (08006, 40003)
      */
     String refusal(String sql);
 }

@@ -73,11 +73,16 @@ public final class HdrFiles implements ReportWriter {
         List<List<RawSample>> samples = variant.traffic().operations().stream()
                 .map(operation -> okOf(variant, operation))
                 .toList();
+        long lastNanos = samples.stream()
+                .flatMap(List::stream)
+                .map(RawSample::doneAtNanos)
+                .reduce(variant.trace().endedAtNanos(), Math::max);
         int[] next = new int[samples.size()];
         for (long from = 0; from < variant.trace().endedAtNanos(); from += INTERVAL_NANOS) {
-            long until = from + INTERVAL_NANOS;
             // The last one has what was due within the run and answered behind it.
-            long doneBefore = until < variant.trace().endedAtNanos() ? until : Long.MAX_VALUE;
+            boolean isLast = from + INTERVAL_NANOS >= variant.trace().endedAtNanos();
+            long until = isLast ? lastNanos : from + INTERVAL_NANOS;
+            long doneBefore = isLast ? Long.MAX_VALUE : until;
             for (int i = 0; i < next.length; i++) {
                 Histogram histogram = new Histogram(DIGITS);
                 while (next[i] < samples.get(i).size()

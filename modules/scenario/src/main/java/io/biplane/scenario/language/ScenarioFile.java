@@ -126,11 +126,22 @@ public final class ScenarioFile {
         ScenarioFile scenarioFile = new ScenarioFile(file, tree, seed, variants, Optional.empty());
         Set<Problem> problems = new LinkedHashSet<>(syntax);
         problems.addAll(context.problems());
-        // The file's own value of a compared key is in no variant, and is read all the same.
+        // The file's own value of a compared key is in no variant. It is read all the same, but
+        // the rest need not fit it.
         Tree own = Overlay.without(tree, ScenarioKeys.COMPARE.name());
-        problems.addAll(scenarioFile.problems(new Variants.Of(Variant.ONLY, own)));
+        List<Problem> ofOwn =
+                scenarioFile.read(new Variants.Of(Variant.ONLY, own)).problems();
+        ofOwn.stream()
+                .filter(problem -> problem.kind() != Problem.Kind.MEANING
+                        || own.has(problem.position())
+                                && variants.stream()
+                                        .noneMatch(
+                                                variant -> variant.tree().has(problem.position())))
+                .forEach(problems::add);
         for (Variants.Of variant : variants) {
-            for (Problem problem : scenarioFile.problems(variant)) {
+            ReadContext ofVariant = scenarioFile.read(variant);
+            scenarioFile.notes.addAll(ofVariant.notes());
+            for (Problem problem : ofVariant.problems()) {
                 if (!problems.contains(problem)) {
                     problems.add(comparedValue(problem));
                 }
@@ -143,12 +154,11 @@ public final class ScenarioFile {
         return scenarioFile;
     }
 
-    private List<Problem> problems(Variants.Of variant) {
+    private ReadContext read(Variants.Of variant) {
         ReadContext context = new ReadContext(seed);
         ScenarioBinder binder = binder(variant, seed, context);
         binder.bind(binder.expand(variant.tree()));
-        notes.addAll(context.notes());
-        return context.problems();
+        return context;
     }
 
     /**

@@ -1,7 +1,13 @@
 package io.biplane.scenario.language;
 
+import io.biplane.scenario.language.bind.ScenarioBinder;
+import io.biplane.scenario.language.grammar.OldWords;
+import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
+import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -30,9 +36,8 @@ public final class StepReader {
             Pattern.compile("heal:?\\s+(?:\\{\\s*step:\\s*)?([^\\s{},]+)\\s*}?");
 
     private final String source;
-    private final String scenario;
     private final String world;
-    private final long seed;
+    private final Scenario run;
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
 
@@ -43,12 +48,13 @@ public final class StepReader {
      *
      * @param source where they are typed, for messages
      * @param scenario text in block style, as {@link ScenarioFile#expanded} writes it
+     * @param run what that comes to
      */
-    public StepReader(String source, String scenario, long seed) {
+    public StepReader(String source, String scenario, Scenario run) {
         this.source = source;
-        this.scenario = scenario;
+
         this.world = withoutStory(scenario);
-        this.seed = seed;
+        this.run = run;
     }
 
     private static String withoutStory(String scenario) {
@@ -65,29 +71,35 @@ public final class StepReader {
     }
 
     /**
-     * One step. It is called {@code fault-1} and so on, unless a step of the scenario is; it may
-     * heal those, too.
+     * One step. It is called {@code fault-1} and so on, unless a step of the scenario is.
      *
      * @param atNanos when it begins, since the run's zero; no earlier than the one before
-     * @param typed {@code kill n2}, or as in a file: {@code isolate: { node: n1 }, for: 10s}
+     * @param typed {@code kill n2}, or as in a file: {@code isolate: { node: n1 }, for: 10s}; it
+     *     may heal a step of the scenario, too
      * @throws InvalidScenario with what is wrong with it
      */
     public TimelineStep read(long atNanos, String typed) throws InvalidScenario {
-        Scenario written = ScenarioFile.parse(source, scenario, Overrides.NONE)
-                .scenarios(seed)
-                .get(0);
         String id = IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> "fault-" + number)
-                .filter(name -> written.steps(name).isEmpty())
+                .filter(name -> run.steps(name).isEmpty())
                 .skip(steps.size())
                 .findFirst()
                 .orElseThrow();
+        return read(id, atNanos, typed);
+    }
+
+    /**
+     * The same, with an id that no other step of the run has.
+     *
+     * @throws InvalidScenario with what is wrong with it
+     */
+    public TimelineStep read(String id, long atNanos, String typed) throws InvalidScenario {
         String bare = typed.strip().replaceFirst("^\\{(.*)}$", "$1").strip();
         Matcher heal = HEAL.matcher(bare);
         if (heal.matches()
-                && written.timeline().stream().anyMatch(step -> step.isCalled(heal.group(1)))) {
+                && run.timeline().stream().anyMatch(step -> step.isCalled(heal.group(1)))) {
             // The steps of the scenario are not among those that it is read behind.
-            TimelineStep all = read(id, atNanos, "heal");
+            TimelineStep all = append(id, atNanos, "heal");
             return new TimelineStep(
                     id,
                     id,
@@ -96,16 +108,11 @@ public final class StepReader {
                     all.forNanos(),
                     all.position());
         }
-        return read(id, atNanos, bare);
+        return append(id, atNanos, bare);
     }
 
-    /**
-     * One step, with an id that none before it has.
-     *
-     * @throws InvalidScenario with what is wrong with it
-     */
-    public TimelineStep read(String id, long atNanos, String typed) throws InvalidScenario {
-        String[] words = typed.strip().split("\\s+", 2);
+    private TimelineStep append(String id, long atNanos, String typed) throws InvalidScenario {
+        String[] words = typed.split("\\s+", 2);
         String verb = words[0].endsWith(":") ? words[0] : words[0] + ":";
         String what = words.length > 1 ? words[1] : verb.equals("heal:") ? "all" : "";
         // One after another, so that a later one can heal an earlier one.
@@ -132,8 +139,23 @@ public final class StepReader {
 
     private TimelineStep parse(List<String> before, String step) throws InvalidScenario {
         String text = world + HORIZON + "timeline:\n" + String.join("", before) + step;
-        Scenario scenario =
-                ScenarioFile.parse(source, text, Overrides.NONE).scenarios(seed).get(0);
-        return scenario.timeline().get(scenario.timeline().size() - 1);
+        List<Problem> problems = new ArrayList<>();
+        ReadContext context = new ReadContext(run.seed());
+        ScenarioBinder binder = new ScenarioBinder(
+                new ScenarioBinder.Identity(
+                        run.name(), run.seed(), Variant.ONLY, List.of(Variant.ONLY)),
+                context,
+                run.timeline());
+        Optional<Scenario> read = TreeReader.read(source, text, problems)
+                .map(OldWords::replaceIn)
+                .map(binder::expand)
+                .flatMap(binder::bind);
+        problems.addAll(context.problems());
+        if (read.isEmpty() || !problems.isEmpty()) {
+            throw new InvalidScenario(
+                    problems.stream().distinct().sorted(Problem.IN_FILE_ORDER).toList());
+        }
+        List<TimelineStep> timeline = read.get().timeline();
+        return timeline.get(timeline.size() - 1);
     }
 }

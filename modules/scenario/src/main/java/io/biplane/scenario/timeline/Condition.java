@@ -3,6 +3,7 @@ package io.biplane.scenario.timeline;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.source.SourcePosition;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /** A state of the cluster that a step waits for. */
@@ -11,7 +12,12 @@ public sealed interface Condition {
     SourcePosition position();
 
     /** A node is in a state: {@code dead(n3)}. */
-    record Node(Target node, NodeState state, SourcePosition position) implements Condition {}
+    record Node(Target node, NodeState state, SourcePosition position) implements Condition {
+        @Override
+        public String toString() {
+            return state.name().toLowerCase(Locale.ROOT) + "(" + node + ")";
+        }
+    }
 
     /**
      * A virtual cluster's active version is at least the given one, or any change of it happened:
@@ -19,13 +25,29 @@ public sealed interface Condition {
      */
     record Finalized(
             String virtualCluster, Optional<ClusterVersion> version, SourcePosition position)
-            implements Condition {}
+            implements Condition {
+        @Override
+        public String toString() {
+            return "finalized(" + virtualCluster
+                    + version.map(wanted -> " " + wanted).orElse("") + ")";
+        }
+    }
 
     /** Every running node has at least this binary: {@code all_binaries(24.2)}. */
-    record AllBinaries(ClusterVersion version, SourcePosition position) implements Condition {}
+    record AllBinaries(ClusterVersion version, SourcePosition position) implements Condition {
+        @Override
+        public String toString() {
+            return "all_binaries(" + version + ")";
+        }
+    }
 
     /** A state change of that kind was traced: {@code event(lease.acquired)}. */
-    record Event(String kind, SourcePosition position) implements Condition {}
+    record Event(String kind, SourcePosition position) implements Condition {
+        @Override
+        public String toString() {
+            return "event(" + kind + ")";
+        }
+    }
 
     /** States a condition can name. Source of the words: docs/reference/operations.md §1. */
     enum NodeState {

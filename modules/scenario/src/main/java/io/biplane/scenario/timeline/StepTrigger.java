@@ -20,7 +20,7 @@ public sealed interface StepTrigger {
     record When(Condition condition, long delayNanos) implements StepTrigger {
         @Override
         public String toString() {
-            return "when the state at " + condition.position() + " holds";
+            return "when " + condition + " holds";
         }
     }
 

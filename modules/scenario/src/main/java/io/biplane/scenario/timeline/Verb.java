@@ -37,6 +37,11 @@ public sealed interface Verb
         return facts().effect();
     }
 
+    /** Whether the processes of its nodes are gone when it has fired; a stop drains them first. */
+    default boolean endsAtOnce() {
+        return effect() == VerbFacts.Effect.ENDS && !(this instanceof ProcessVerb.Stop);
+    }
+
     /** Whether it is done to machines or links, where a process that starts later meets it. */
     default boolean outlivesProcess() {
         return false;

@@ -37,7 +37,7 @@ class StepReaderTest {
     private static StepReader reader(String text, int variant) throws InvalidScenario {
         ScenarioFile file = ScenarioFile.parse("file.yaml", text, Overrides.NONE);
         Scenario run = file.scenarios(1).get(variant);
-        return new StepReader("typed", file.expanded(1, run.variant()), 1);
+        return new StepReader("typed", file.expanded(1, run.variant()), run);
     }
 
     /** Each was refused, for what is no mistake of the step. */
@@ -95,12 +95,28 @@ class StepReaderTest {
 
     @Test
     void a_node_can_be_killed_again_when_it_is_back_and_no_sooner() throws InvalidScenario {
+        StepReader steps = reader(SCENARIO.replace("kill: n1", "isolate: n1"), 0);
         steps.read(1_000_000_000L, "kill: n1, for: 2s");
 
         assertThatThrownBy(() -> steps.read(2_500_000_000L, "kill n1"))
                 .hasMessageContaining(
                         "cannot kill n1 at 2.5s: it is down since step 'fault-1' at 1s");
         assertThat(steps.read(4_000_000_000L, "kill n1").id()).isEqualTo("fault-2");
+    }
+
+    @Test
+    void what_steps_of_the_file_may_have_done_is_not_refused() throws InvalidScenario {
+        StepReader restarted = reader(SCENARIO.replace("kill: n1", "restart: n1"), 0);
+        restarted.read(0, "kill n1");
+        assertThat(restarted.read(9_000_000_000L, "kill n1").id()).isEqualTo("fault-2");
+
+        String old = SCENARIO.replace("nodes: 3", "nodes: 3\n    version: '24.1'");
+        String finalize = "finalize: { virtual_cluster: system, version: 24.2 }";
+        assertThatThrownBy(() -> reader(old, 0).read(0, finalize))
+                .hasMessageContaining("no binary");
+        String upgraded =
+                old.replace("kill: n1", "upgrade_binary: { node: all_nodes, version: 24.2 }");
+        assertThat(reader(upgraded, 0).read(0, finalize).id()).isEqualTo("fault-1");
     }
 
     @Test

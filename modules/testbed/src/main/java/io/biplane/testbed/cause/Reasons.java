@@ -356,7 +356,9 @@ public final class Reasons {
         Optional<Losses.Stretch> lost = troubles.loss(holder, step.fromNanos(), step.untilNanos());
         boolean keepsIt = troubles.holder(Lane.Kind.LEASE, step.about(), step.untilNanos() - 1)
                 .equals(Optional.of(holder));
-        if (!keepsIt && lost.filter(troubles::isCut).isEmpty()) {
+        // One that has just been given the lease refuses until it has applied that.
+        boolean isNew = lost.isEmpty() && step.fromNanos() - lease.fromNanos() < SLOW_NANOS;
+        if (isNew || !keepsIt && lost.filter(troubles::isCut).isEmpty()) {
             return Optional.empty();
         }
         List<Cause> chain = new ArrayList<>(one(

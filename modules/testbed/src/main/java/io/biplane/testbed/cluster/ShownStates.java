@@ -19,6 +19,8 @@ final class ShownStates {
     /** By whom it was told, then of whom. */
     private final TreeMap<NodeId, TreeMap<NodeId, Told>> told = new TreeMap<>();
 
+    private final OwnStates own = new OwnStates();
+
     /** One statement. */
     private record Told(NodeState state, long number) {
         boolean isDown() {
@@ -27,7 +29,8 @@ final class ShownStates {
     }
 
     void tell(NodeId by, NodeId of, NodeState state) {
-        told.computeIfAbsent(by, first -> new TreeMap<>()).put(of, new Told(state, count++));
+        NodeState meant = own.meant(by.toString(), of.toString(), state);
+        told.computeIfAbsent(by, first -> new TreeMap<>()).put(of, new Told(meant, count++));
     }
 
     /**

@@ -20,13 +20,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * One log file a host: {@code nodes/n1.log}. First column virtual time in seconds since the
- * simulation began, then level, tags {@code [T3,main,n2]} and text. Takes log lines of actors and,
- * as lines of their own, their changes of state.
+ * simulation began, then level, tags {@code [T3,n2]} and text. A line in each says when the
+ * scenario's zero is; faults of links, which are no host's, are in {@code network.log}. Takes log
+ * lines of actors and, as lines of their own, their changes of state.
  */
 public final class NodeLogs implements AutoCloseable {
     /** Akka draws the uid of a message adapter at random. */
@@ -35,10 +37,14 @@ public final class NodeLogs implements AutoCloseable {
     /** The logs of the run that a thread makes. */
     private static final ThreadLocal<NodeLogs> OF_THREAD = new ThreadLocal<>();
 
+    private static final String NETWORK = "network";
+
     private final Path folder;
     private final Map<String, BufferedWriter> writers = new TreeMap<>();
     /** Whose thread this was before; a run may be made within another's. */
     private final NodeLogs outer = OF_THREAD.get();
+
+    private OptionalLong zeroNanos = OptionalLong.empty();
 
     /** Opens them in {@code folder}, which is made if missing. */
     public NodeLogs(Path folder) {
@@ -79,7 +85,17 @@ public final class NodeLogs implements AutoCloseable {
                 tag = "T" + field.value();
             }
         }
-        line(host, simulationNanos, "I", tag, text.toString());
+        line(host.isEmpty() ? NETWORK : host, simulationNanos, "I", tag, text.toString());
+    }
+
+    /** The scenario's zero, from which all other files count, is now. */
+    public void zero(long simulationNanos) {
+        zeroNanos = OptionalLong.of(simulationNanos);
+        writers.keySet().forEach(this::tellZero);
+    }
+
+    private void tellZero(String host) {
+        zeroNanos.ifPresent(nanos -> line(host, nanos, "I", "", "scenario zero"));
     }
 
     private void line(String host, long simulationNanos, String level, String tags, String text) {
@@ -92,8 +108,11 @@ public final class NodeLogs implements AutoCloseable {
                 writer = Files.newBufferedWriter(
                         folder.resolve(host + ".log"), StandardCharsets.UTF_8);
                 writers.put(host, writer);
+                tellZero(host);
             }
-            String tag = tags.isEmpty() ? host : tags.endsWith(host) ? tags : tags + "," + host;
+            String tag = tags.isEmpty()
+                    ? host
+                    : ("," + tags).endsWith("," + host) ? tags : tags + "," + host;
             writer.write(String.format(
                     Locale.ROOT, "%12.6f %s [%s] %s\n", simulationNanos / 1e9, level, tag, text));
         } catch (IOException e) {

@@ -47,6 +47,11 @@ public final class Recording implements AutoCloseable {
         files.ifPresent(kept -> kept.history(history));
     }
 
+    /** The run's zero is now, by the simulation's clock. */
+    public void zero(long simulationNanos) {
+        logs.ifPresent(kept -> kept.zero(simulationNanos));
+    }
+
     @Override
     public void close() {
         files.ifPresent(RunFiles::close);

@@ -111,6 +111,31 @@ public final class Samples {
     }
 
     /**
+     * A copy without the operations that had waited for less than their time-out when the run
+     * ended.
+     *
+     * @param endNanos the horizon, behind which they were given up
+     */
+    public Samples withoutCutOff(long endNanos, long timeoutNanos) {
+        Samples rest = new Samples(virtualCluster, load);
+        for (int i = 0; i < count; i++) {
+            Outcome outcome = OUTCOMES[kinds[i] % OUTCOMES.length];
+            if (outcome != Outcome.UNANSWERED
+                    || doneAtNanos[i] < endNanos
+                    || doneAtNanos[i] - dueAtNanos[i] >= timeoutNanos) {
+                rest.add(
+                        operations.get(kinds[i] / OUTCOMES.length),
+                        dueAtNanos[i],
+                        sentAtNanos[i],
+                        doneAtNanos[i],
+                        outcome);
+            }
+        }
+        rest.calms = calms;
+        return rest;
+    }
+
+    /**
      * Says when nothing was going on, until a step fired. What was due in such a calm and was still
      * under way at its end counts at its end: what befell it is no part of the calm. What had
      * waited for a second by then stays.

@@ -7,6 +7,7 @@ import io.biplane.kernel.trace.StateChange;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
+import io.biplane.testbed.cluster.OwnStates;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
 
@@ -33,6 +34,7 @@ final class MachineLanes {
     private static final String STALLED = "STALLED";
 
     private final LaneRecorder liveness = new LaneRecorder(Lane.Kind.LIVENESS);
+    private final OwnStates own = new OwnStates();
     private final LaneRecorder disks = new LaneRecorder(Lane.Kind.DISK);
     private final LaneRecorder processors = new LaneRecorder(Lane.Kind.PROCESSOR);
     private final UseRecorder uses = new UseRecorder();
@@ -61,7 +63,8 @@ final class MachineLanes {
 
     void change(long atNanos, String host, StateChange change) {
         if (change instanceof KvServerChange.NodeStateChanged shown) {
-            liveness.begin(nameOf.apply(host, shown.node()), shown.state().name(), "", atNanos);
+            String node = nameOf.apply(host, shown.node());
+            liveness.begin(node, own.meant(host, node, shown.state()).name(), "", atNanos);
         } else if (change instanceof SqlServerChange.SessionOpened) {
             connected(atNanos, host, 1);
         } else if (change instanceof SqlServerChange.SessionClosed) {

@@ -88,20 +88,26 @@ final class AdminVerbs {
             firing.progress().complete(); // what it does nothing to was told already
             return;
         }
-        firing.progress().awaits("replicas are left on a decommissioning node");
+        firing.progress()
+                .awaits(StepOutcome.Ending.NO_EFFECT, "no node was marked as decommissioning");
         int[] left = {all.size()};
         Runnable onEmpty = () -> {
             if (--left[0] == 0) {
-                firing.progress().awaits("a decommissioning node is not drained and marked");
+                firing.progress()
+                        .awaits(
+                                StepOutcome.Ending.CUT_OFF,
+                                "a decommissioning node is not drained and marked");
                 dismiss(all, firing.progress()::complete);
             }
         };
         for (Leaving each : all) {
-            setMembership(
-                    each.cluster(),
-                    each.node(),
-                    Membership.DECOMMISSIONING,
-                    () -> waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty));
+            setMembership(each.cluster(), each.node(), Membership.DECOMMISSIONING, () -> {
+                firing.progress()
+                        .awaits(
+                                StepOutcome.Ending.CUT_OFF,
+                                "replicas are left on a decommissioning node");
+                waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty);
+            });
         }
     }
 
@@ -211,7 +217,9 @@ final class AdminVerbs {
             progress.complete();
         } else {
             String name = what == HandOvers.What.LEASE ? "the lease" : "leadership";
-            progress.awaits(name + " of " + reference + " did not go to " + to.name());
+            progress.awaits(
+                    StepOutcome.Ending.NO_EFFECT,
+                    name + " of " + reference + " did not go to " + to.name());
             handOvers.await(
                     what,
                     range.get().id(),

@@ -146,6 +146,12 @@ final class LastingFaults {
         }
     }
 
+    /** Whether the fault of a step is in force. */
+    boolean has(String stepId) {
+        return lasting.values().stream()
+                .anyMatch(fault -> fault.firing().step().id().equals(stepId));
+    }
+
     /** Ends what the step of that id left, or all firings of a repeated one. */
     private void endNamed(String idOrGroup, Firing firing) {
         Predicate<TimelineStep> isMeant = step -> step.isCalled(idOrGroup);

@@ -5,6 +5,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.own.OwnClass;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecks;
@@ -80,9 +81,9 @@ public final class LoadChecks {
                         Outcome.HELD, "broken, as expected: " + found.detail(), found.atNanos())
                 : new Finding(
                                 Outcome.BROKEN,
-                                "holds, and was expected to be broken: " + found.detail(),
+                                CheckResult.NOT_BROKEN + ": " + found.detail(),
                                 found.atNanos())
-                        .signed("holds, and was expected to be broken");
+                        .signed(CheckResult.NOT_BROKEN);
     }
 
     private static Finding noLostWrites(LoadSpec load, List<HistoryEvent> events) {

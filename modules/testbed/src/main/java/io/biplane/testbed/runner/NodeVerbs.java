@@ -131,7 +131,7 @@ final class NodeVerbs {
 
     void abandonTransaction(ProcessVerb.AbandonTransaction verb, Firing firing) {
         String name = world.addressOf(verb.virtualCluster());
-        firing.progress().awaits("the statement was not answered");
+        firing.progress().awaits(StepOutcome.Ending.NO_EFFECT, "the statement was not answered");
         inTurn(
                 locations(firing),
                 0,
@@ -157,7 +157,8 @@ final class NodeVerbs {
         SimClusters clusters = world.clusters();
         Intruder intruder = new Intruder(clusters.of(verb.virtualCluster()));
         firing.nodes().forEach(node -> world.traceFault(node, "clients.hostile"));
-        firing.progress().awaits("nobody answered the hostile client");
+        firing.progress()
+                .awaits(StepOutcome.Ending.NO_EFFECT, "nobody answered the hostile client");
         inTurn(
                 locations(firing),
                 0,

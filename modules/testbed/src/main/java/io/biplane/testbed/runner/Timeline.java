@@ -75,12 +75,14 @@ final class Timeline {
         /** What of it did not happen as written. */
         final List<StepOutcome> misses = new ArrayList<>();
         /** What is true if it never completes; empty when its own end is all it waits for. */
-        String otherwise = "";
+        Otherwise otherwise = new Otherwise(StepOutcome.Ending.CUT_OFF, "");
 
         StepState(TimelineStep step) {
             this.step = step;
         }
     }
+
+    private record Otherwise(StepOutcome.Ending ending, String why) {}
 
     Timeline(
             Simulation simulation,
@@ -228,14 +230,16 @@ final class Timeline {
     List<String> neverFired() {
         Stream<String> waiting = steps.stream()
                 .filter(state -> state.firing.atNanos() < 0)
-                .filter(state -> state.otherwise.isEmpty() || !state.step.isDrawn())
+                .filter(state -> state.otherwise.why().isEmpty() || !state.step.isDrawn())
                 .map(state -> "step " + state.step.id() + " never fired: "
-                        + (state.otherwise.isEmpty() ? state.step.trigger() : state.otherwise));
+                        + (state.otherwise.why().isEmpty()
+                                ? state.step.trigger()
+                                : state.otherwise.why()));
         return Stream.concat(
                         waiting,
                         halted.stream()
                                 .map(state -> "step " + state.step.id() + " did not go on: "
-                                        + state.otherwise))
+                                        + state.otherwise.why()))
                 .toList();
     }
 
@@ -248,9 +252,9 @@ final class Timeline {
         List<StepOutcome> outcomes = new ArrayList<>();
         for (StepState state : steps) {
             List<StepOutcome> own = new ArrayList<>(state.misses);
-            if (state.firing.atNanos() < 0 && !state.otherwise.isEmpty()
+            if (state.firing.atNanos() < 0 && !state.otherwise.why().isEmpty()
                     || halted.contains(state)) {
-                own.add(outcome(state, StepOutcome.Ending.HELD_BACK, state.otherwise));
+                own.add(outcome(state, StepOutcome.Ending.HELD_BACK, state.otherwise.why()));
             } else if (state.firing.atNanos() < 0) {
                 own.add(outcome(
                         state,
@@ -259,8 +263,8 @@ final class Timeline {
                                 ? "what it waits for came too late for a run of "
                                         + DurationText.print(endNanos)
                                 : "it fires " + state.step.trigger()));
-            } else if (state.completedAtNanos < 0 && !state.otherwise.isEmpty()) {
-                own.add(outcome(state, StepOutcome.Ending.NO_EFFECT, state.otherwise));
+            } else if (state.completedAtNanos < 0 && !state.otherwise.why().isEmpty()) {
+                own.add(outcome(state, state.otherwise.ending(), state.otherwise.why()));
             } else if (state.completedAtNanos < 0 && hasAnEnd(state.step)) {
                 own.add(outcome(
                         state, StepOutcome.Ending.CUT_OFF, "the run ended before it was over"));
@@ -354,13 +358,13 @@ final class Timeline {
         }
 
         @Override
-        public void awaits(String otherwise) {
-            state.otherwise = otherwise;
+        public void awaits(StepOutcome.Ending ending, String otherwise) {
+            state.otherwise = new Otherwise(ending, otherwise);
         }
 
         @Override
         public void heldBack(String why) {
-            state.otherwise = why;
+            state.otherwise = new Otherwise(StepOutcome.Ending.HELD_BACK, why);
             if (why.isEmpty()) {
                 halted.remove(state);
             } else if (state.firing.atNanos() >= 0) {

@@ -141,13 +141,7 @@ final class VariantOutcome {
                     .forEach(step -> checks.add(notAsWritten(step)));
         }
         markCalms();
-        List<ThresholdResult> thresholds = new ThresholdEvaluator(
-                        scenario, faults, loads.samples(), recorder::countBetween, span)
-                .evaluate(scenario.thresholds()).stream()
-                        .map(bound -> interrupted && bound.untilNanos() >= span.untilNanos()
-                                ? bound.cutOff()
-                                : bound)
-                        .toList();
+        List<ThresholdResult> thresholds = thresholds(interrupted);
         List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
         if (!interrupted) {
             if (!isSafetyOnly) {
@@ -465,5 +459,26 @@ final class VariantOutcome {
     private Finding history(Check check) {
         LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
         return LoadChecks.ofServed(check, load, loads.history().events());
+    }
+
+    /**
+     * Who leads a run may go on behind its horizon, where clients have stopped: no bound means
+     * that.
+     */
+    private List<ThresholdResult> thresholds(boolean interrupted) {
+        long endNanos = Math.min(span.untilNanos(), scenario.horizonNanos());
+        return new ThresholdEvaluator(
+                        scenario,
+                        faults.stream()
+                                .filter(fault -> fault.fromNanos() <= endNanos)
+                                .toList(),
+                        loads.samples(),
+                        recorder::countBetween,
+                        new Samples.Window(span.fromNanos(), endNanos))
+                .evaluate(scenario.thresholds()).stream()
+                        .map(bound -> interrupted && bound.untilNanos() >= endNanos
+                                ? bound.cutOff()
+                                : bound)
+                        .toList();
     }
 }

@@ -212,6 +212,7 @@ final class VariantRun implements AutoCloseable {
         stop.startAtZero();
         world.forkAfter(zero, request.reseeding());
         recorder.startAt(zero);
+        recording.zero(zero);
         messages.startAt(zero);
         world.clusters().all().forEach(voters::begin);
         TargetResolver targets = targets();
@@ -376,6 +377,11 @@ final class VariantRun implements AutoCloseable {
         @Override
         public boolean keepsNode(String step) {
             return executor.keepsNode(step);
+        }
+
+        @Override
+        public boolean isInForce(String step) {
+            return executor.isInForce(step);
         }
 
         @Override

@@ -65,10 +65,10 @@ final class VerbExecutor {
         void missed(StepOutcome.Ending ending, String why);
 
         /**
-         * It is complete when something arrives; {@code otherwise} says what happened if that never
-         * does.
+         * It is complete when something arrives; {@code ending} and {@code otherwise} say what
+         * happened if that never does.
          */
-        void awaits(String otherwise);
+        void awaits(StepOutcome.Ending ending, String otherwise);
 
         /** It waits until the cluster can bear it; with an empty text it does so no more. */
         void heldBack(String why);
@@ -322,6 +322,11 @@ final class VerbExecutor {
     /** Whether a step still keeps a node down or drained. */
     boolean keepsNode(String stepId) {
         return disruptions.keepsNode(step -> step.id().equals(stepId));
+    }
+
+    /** The same, or a fault of its has not ended. */
+    boolean isInForce(String stepId) {
+        return keepsNode(stepId) || lasting.has(stepId);
     }
 
     private void startAll() {

@@ -54,7 +54,7 @@ public final class HistoryChecks {
         long unread = reads.stream().filter(read -> read.rows().isEmpty()).count();
         if (unread > 0 || reads.isEmpty()) {
             return Finding.unknown("the final state could not be read"
-                    + (unread < reads.size() ? ", " + unread + " of its parts" : ""));
+                    + (unread < reads.size() ? " in full" : ""));
         }
         FinalRead first = reads.get(0);
         long readBack = writes.values().stream()

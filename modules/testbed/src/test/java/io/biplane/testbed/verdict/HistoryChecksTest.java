@@ -181,7 +181,7 @@ class HistoryChecksTest {
         event(99, Type.FAIL, "read-final", 500L);
         Finding finding = HistoryChecks.noLostKvWrites(events);
         assertThat(finding.outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(finding.detail()).contains("1 of its parts");
+        assertThat(finding.detail()).contains("could not be read in full");
         finalKv("b");
         assertThat(HistoryChecks.noLostKvWrites(events).outcome()).isEqualTo(Outcome.BROKEN);
     }

@@ -36,8 +36,10 @@ final class NodeWalk {
         UP,
         DRAINED,
         PAUSED,
+        /** Down as soon as its drain is over, whenever that is. */
+        STOPPING,
         DOWN,
-        /** Paused by several steps, each of which may end. */
+        /** Paused, and had by another step too. */
         UNKNOWN
     }
 
@@ -59,8 +61,13 @@ final class NodeWalk {
         this.context = context;
     }
 
-    void check() {
-        boolean certain = steps.stream().allMatch(NodeWalk::isCertain)
+    /** @param beside other steps of the run; one that may touch a process leaves nothing certain */
+    void check(List<TimelineStep> beside) {
+        boolean certain = beside.stream()
+                        .map(TimelineStep::verb)
+                        .noneMatch(
+                                verb -> verb.effect() != Effect.NONE || verb instanceof Remedy.Heal)
+                && steps.stream().allMatch(NodeWalk::isCertain)
                 && steps.stream().noneMatch(this::healsProcesses);
         if (!certain) {
             return;
@@ -121,13 +128,14 @@ final class NodeWalk {
             return; // another step has had the node since
         }
         State after = switch (event.effect()) {
-            case ENDS, DRAINS_AND_ENDS -> require(event, before, State.DOWN);
-            case DRAINS -> require(event, before, State.DRAINED);
+            case ENDS, DRAINS_AND_ENDS, DRAINS -> require(event, before, taken(event, before));
             case PAUSES ->
                 require(
                         event,
                         before,
-                        before.state() == State.PAUSED ? State.UNKNOWN : State.PAUSED);
+                        before.state() == State.PAUSED || before.state() == State.STOPPING
+                                ? State.UNKNOWN
+                                : State.PAUSED);
             case RESUMES -> resume(event, before);
             case BOOTS -> restart(event, before, all);
             case REPLACES, NONE -> require(event, before, State.UP);
@@ -135,12 +143,26 @@ final class NodeWalk {
         statuses.put(event.node(), new Status(after, event.step().id(), event.atNanos()));
     }
 
+    private static State taken(Event event, Status before) {
+        if (event.step().verb().endsAtOnce()) {
+            return State.DOWN;
+        }
+        if (before.state() == State.PAUSED) {
+            return State.UNKNOWN;
+        }
+        return event.effect() == Effect.DRAINS ? State.DRAINED : State.STOPPING;
+    }
+
     private State require(Event event, Status before, State after) {
         boolean again = before.state() == State.DRAINED
                 && (event.effect() == Effect.DRAINS || event.effect() == Effect.DRAINS_AND_ENDS);
         boolean needsProcess = !(event.step().verb() instanceof ProcessVerb.Wipe
                 || event.step().verb() instanceof ProcessVerb.PowerOff);
-        if (before.state() == State.DOWN && needsProcess || again) {
+        boolean isInterruption =
+                event.step().verb().endsAtOnce() || event.effect() == Effect.PAUSES;
+        boolean isDown =
+                before.state() == State.DOWN || before.state() == State.STOPPING && !isInterruption;
+        if (isDown && needsProcess || again) {
             report(
                     event,
                     "cannot " + event.word() + " " + event.node() + " at "
@@ -169,7 +191,8 @@ final class NodeWalk {
                         other.node().equals(event.node()) && other.atNanos() > event.atNanos())
                 .toList();
         boolean swapped = untouched
-                && event.step().verb() instanceof ProcessVerb.Restart
+                && event.step().verb() instanceof ProcessVerb.Restart restart
+                && restart.version().isEmpty()
                 && !later.isEmpty()
                 && later.get(0).effect() == Effect.ENDS
                 && later.stream().noneMatch(other -> other.effect() == Effect.BOOTS);

@@ -3,7 +3,10 @@ package io.biplane.scenario.language.bind;
 import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -15,8 +18,8 @@ import java.util.Optional;
 /**
  * Leaves out of a timeline what the key {@code faults} does not name and what {@code omit} does,
  * and with it what makes no sense any more: steps that wait for or heal a step that was left out,
- * bounds on its window, and all of {@code sometimes}, which tells what the whole timeline
- * exercises.
+ * bounds on its window, and {@code sometimes}, which tells what the whole timeline exercises,
+ * unless it is written for a value of one of these two keys.
  */
 final class Omission {
     private final List<TimelineStep> all;
@@ -71,10 +74,32 @@ final class Omission {
         }
         return new Expectations(
                 written.always(),
-                List.of(),
+                written.sometimes().stream()
+                        .filter(coverage -> namesOmission(coverage.variant()))
+                        .toList(),
                 written.thresholds().stream().filter(this::makesSense).toList(),
                 written.budget(),
                 written.isStrict());
+    }
+
+    /** Reports bounds that are written for this very omission, and left out by it. */
+    void check(Expectations written, ReadContext context) {
+        written.thresholds().stream()
+                .filter(bound -> kept.size() < all.size()
+                        && namesOmission(bound.scope().variant())
+                        && !makesSense(bound))
+                .forEach(bound -> context.report(
+                        bound.position(),
+                        Problem.Kind.MEANING,
+                        "no variant judges this: with "
+                                + bound.scope().variant().orElseThrow() + " its step is left out",
+                        "write 'overall', or name a variant that has the step"));
+    }
+
+    private static boolean namesOmission(Optional<String> variant) {
+        return variant.filter(label -> label.startsWith(ScenarioKeys.FAULTS.name() + "=")
+                        || label.startsWith(ScenarioKeys.OMIT.name() + "="))
+                .isPresent();
     }
 
     private boolean makesSense(Threshold threshold) {

@@ -48,6 +48,7 @@ public final class ScenarioBinder {
 
     private final ReadContext context;
     private final Identity identity;
+    private final List<TimelineStep> beside;
 
     /**
      * What the file itself does not say.
@@ -61,6 +62,12 @@ public final class ScenarioBinder {
 
     /** A binding that leaves its problems in {@code context}, whose seed is the identity's. */
     public ScenarioBinder(Identity identity, ReadContext context) {
+        this(identity, context, List.of());
+    }
+
+    /** The same of a text whose run has other steps {@code beside} those that it has itself. */
+    public ScenarioBinder(Identity identity, ReadContext context, List<TimelineStep> beside) {
+        this.beside = List.copyOf(beside);
         this.identity = identity;
         this.context = context;
     }
@@ -107,13 +114,14 @@ public final class ScenarioBinder {
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
         if (isSound(fields, all) && !fields.isBroken(ScenarioKeys.BUDGET) && !budget.movesSteps()) {
-            new NodeWalk(written, context).check();
+            new NodeWalk(written, context).check(beside);
         }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);
         List<String> omitted = fields.optional(ScenarioKeys.OMIT).orElse(List.of());
         omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
         Omission omission = Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted);
+        omission.check(expectations, context);
         Expectations judged = omission.expectations(expectations).under(budget);
         Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
         BudgetBinder.noteShortWindows(
@@ -220,7 +228,7 @@ public final class ScenarioBinder {
                 timeline, horizonKnown ? horizonNanos : Long.MAX_VALUE, hasQuiet(fields), context);
         check.checkEach();
         if (isSound(fields, known)) {
-            check.checkWhole(known.clusters());
+            check.checkWhole(known.clusters(), beside);
         }
         return timeline;
     }

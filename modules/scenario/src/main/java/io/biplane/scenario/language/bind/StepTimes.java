@@ -16,7 +16,9 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The earliest times at which steps can fire and be over, whatever the run, and the scopes for
@@ -62,7 +64,34 @@ final class StepTimes {
             TimelineStep.meant(within.step(), steps).stream()
                     .min(Comparator.comparingLong(step -> overAt(step)))
                     .ifPresent(first -> checkLeft(within, first, position, context));
+        } else {
+            // No mistake: a variant or a seed may leave out the step that is in the way.
+            obstacle(window)
+                    .ifPresent(why ->
+                            context.note(position, "there is no time to measure this in: " + why));
         }
+    }
+
+    /** Of {@code before} and {@code after}. */
+    private Optional<String> obstacle(Scope.Window window) {
+        Stream<TimelineStep> meant =
+                window
+                        .reference()
+                        .map(name -> TimelineStep.meant(name, steps))
+                        .orElse(steps)
+                        .stream();
+        if (window instanceof Scope.After) {
+            return meant.filter(step -> step.trigger() instanceof StepTrigger.At
+                            && overAt(step) >= horizonNanos)
+                    .findFirst()
+                    .map(step -> "'" + step.id()
+                            + "' lasts until the horizon; end it earlier with 'for'");
+        }
+        return meant.filter(step -> window instanceof Scope.Before
+                        && step.trigger() instanceof StepTrigger.At at
+                        && at.atNanos() == 0)
+                .findFirst()
+                .map(step -> "'" + step.id() + "' fires at 0s; make that later");
     }
 
     private void checkLeft(
@@ -129,9 +158,15 @@ final class StepTimes {
     private long overAt(TimelineStep step) {
         long from = firesAt(step);
         VerbFacts facts = step.verb().facts();
-        // A process that ended is complete as such; only its own step brings it back.
+        // A process that ended is complete as such; only its own step brings it back, or a heal of
+        // that.
         boolean isRule = facts.takesFor() && facts.effect() != Effect.ENDS;
-        if (isRule && (hasQuiet || steps.stream().anyMatch(other -> mayEnd(other, step)))) {
+        boolean mayBeCutShort = isRule
+                ? steps.stream().anyMatch(other -> mayEnd(other, step))
+                : steps.stream()
+                        .anyMatch(other -> other.verb() instanceof Remedy.Heal heal
+                                && heal.stepId().filter(step::isCalled).isPresent());
+        if (hasQuiet || mayBeCutShort) {
             return from;
         }
         if (step.forNanos().isPresent()) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,21 +60,26 @@ final class TimelineCheck {
         steps.forEach(this::checkRefusal);
     }
 
-    /** What only a timeline without gaps can show: versions, and targets that are never there. */
-    void checkWhole(Clusters clusters) {
+    /**
+     * What only a timeline without gaps can show: versions, and targets that are never there.
+     *
+     * @param beside other steps of the run, which may bring binaries
+     */
+    void checkWhole(Clusters clusters, List<TimelineStep> beside) {
         for (TimelineStep step : steps) {
             checkRing(step, clusters);
             checkSpares(step, clusters);
             checkActor(step, clusters);
         }
         for (ClusterNames names : clusters.names()) {
-            List<TimelineStep> own = clusters.areSeveral()
-                    ? steps.stream()
-                            .filter(step -> isAbout(step.verb(), names.cluster()))
-                            .toList()
-                    : steps;
+            Predicate<TimelineStep> isOwn =
+                    step -> !clusters.areSeveral() || isAbout(step.verb(), names.cluster());
+            List<TimelineStep> all =
+                    Stream.concat(steps.stream(), beside.stream()).filter(isOwn).toList();
             clusters.spec(names)
-                    .ifPresent(spec -> own.forEach(step -> checkVersion(step, spec, own)));
+                    .ifPresent(spec -> steps.stream()
+                            .filter(isOwn)
+                            .forEach(step -> checkVersion(step, spec, all)));
         }
     }
 

@@ -81,4 +81,14 @@ public sealed interface Tree {
         }
         return this instanceof Sequence ? "a list" : "a mapping";
     }
+
+    /** Whether it or anything within it stands at a place. */
+    default boolean has(SourcePosition place) {
+        return position().equals(place)
+                || this instanceof Sequence sequence
+                        && sequence.items().stream().anyMatch(item -> item.has(place))
+                || this instanceof Mapping mapping
+                        && mapping.entries().stream()
+                                .anyMatch(entry -> entry.value().has(place));
+    }
 }

@@ -29,6 +29,9 @@ public record CheckResult(
         String signature,
         SourcePosition position) {
 
+    /** The signature of a check with {@code not} that holds. */
+    public static final String NOT_BROKEN = "holds, and was expected to be broken";
+
     private static final String STRICT = "strict ";
 
     /** Name of the check that a step has happened as written. */

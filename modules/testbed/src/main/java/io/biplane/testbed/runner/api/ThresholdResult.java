@@ -28,6 +28,12 @@ public record ThresholdResult(
         long fromNanos,
         long untilNanos,
         OptionalLong atNanos) {
+    /**
+     * How {@link #measured} ends if operations that were under way at the end break the bound, and
+     * no others do.
+     */
+    public static final String RUN_ENDED_FIRST = " (with those that the run's end cut off)";
+
     /** Of a window whose rest was never run: it may have come out either way. */
     public ThresholdResult cutOff() {
         return new ThresholdResult(

@@ -152,13 +152,14 @@ public final class ClusterHealth {
                         "load " + load.name() + " had " + served.errors
                                 + (served.errors == 1 ? " error" : " errors") + since));
             } else if (served.answers == 0
-                    && isDue(load.arrivals(), fromNanos, quiet.untilNanos())) {
+                    && (isDue(load.arrivals(), fromNanos, quiet.untilNanos())
+                            || !load.arrivals().only().isEmpty() && served.isLongAwaited())) {
                 amiss.add(new Lack(
                         "a load had no answer", "load " + load.name() + " had no answer" + since));
-            } else if (served.hanging > 0) {
+            } else if (served.hanging() > 0) {
                 amiss.add(new Lack(
                         "a load still waits",
-                        "load " + load.name() + " still waits for " + served.hanging
+                        "load " + load.name() + " still waits for " + served.hanging()
                                 + " of its operations from before "
                                 + DurationText.print(fromNanos)));
             }
@@ -172,17 +173,28 @@ public final class ClusterHealth {
         private final long untilNanos;
         private long answers;
         private long errors;
-        /** Due before it, and waited for at its end. */
-        private long hanging;
+        /** When those were due that are waited for at its end. */
+        private final List<Long> awaited = new ArrayList<>();
 
         Served(long fromNanos, long untilNanos) {
             this.fromNanos = fromNanos;
             this.untilNanos = untilNanos;
         }
 
+        /** Due before it, and waited for at its end. */
+        long hanging() {
+            return awaited.stream().filter(dueAt -> dueAt < fromNanos).count();
+        }
+
+        /** Whether one that was due in its first half is waited for at its end. */
+        boolean isLongAwaited() {
+            return awaited.stream()
+                    .anyMatch(dueAt -> dueAt >= fromNanos && 2 * dueAt < fromNanos + untilNanos);
+        }
+
         void add(long dueAtNanos, long doneAtNanos, Samples.Outcome outcome) {
             if (outcome == Samples.Outcome.UNANSWERED && doneAtNanos >= untilNanos) {
-                hanging += dueAtNanos < fromNanos ? 1 : 0;
+                awaited.add(dueAtNanos);
             } else if (dueAtNanos >= fromNanos && outcome == Samples.Outcome.OK) {
                 answers++;
             } else if (dueAtNanos >= fromNanos) {

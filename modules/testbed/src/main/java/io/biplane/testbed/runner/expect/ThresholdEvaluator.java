@@ -13,14 +13,20 @@ import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Measures each threshold of a scenario in each window its scope means. */
 public final class ThresholdEvaluator {
+    private static final Set<LoadMetric> OF_ERRORS =
+            EnumSet.of(LoadMetric.ERRORS, LoadMetric.UNKNOWN, LoadMetric.AVAILABILITY);
+
+    private final Scenario scenario;
     private final Windows windows;
     private final List<Samples> loads;
     private final EventCounts events;
@@ -44,6 +50,7 @@ public final class ThresholdEvaluator {
             List<Samples> loads,
             EventCounts events,
             Samples.Window span) {
+        this.scenario = scenario;
         this.windows = new Windows(scenario, faults, span.fromNanos(), span.untilNanos());
         this.loads = List.copyOf(loads);
         this.events = events;
@@ -94,7 +101,11 @@ public final class ThresholdEvaluator {
             outcome = held(absolute.comparison().holds(value.getAsDouble(), absolute.limit()));
             measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
                     + leftOut(threshold, named.window())
-                    + passedOver(threshold);
+                    + passedOver(threshold)
+                    + (outcome == Outcome.BROKEN
+                                    && isOnlyCutOff(threshold, absolute, named.window())
+                            ? ThresholdResult.RUN_ENDED_FIRST
+                            : "");
         } else if (value.isPresent() && threshold.bound() instanceof Bound.TimesBefore times) {
             OptionalDouble base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
@@ -126,6 +137,25 @@ public final class ThresholdEvaluator {
                 named.window().fromNanos(),
                 named.window().untilNanos(),
                 value.isPresent() ? whereWorst(threshold, named.window()) : OptionalLong.empty());
+    }
+
+    /** Whether a bound would hold without the operations that the run's end has cut off. */
+    private boolean isOnlyCutOff(Threshold threshold, Bound.Absolute bound, Samples.Window window) {
+        if (!(threshold.metric() instanceof Metric.OfLoad metric)
+                || !OF_ERRORS.contains(metric.metric())) {
+            return false;
+        }
+        long timeoutNanos = scenario.load(metric.load()).orElseThrow().timeoutNanos();
+        return samplesOf(metric, threshold)
+                .map(all -> all.withoutCutOff(endNanos, timeoutNanos))
+                .filter(rest -> LoadMeasures.value(
+                                metric.metric(),
+                                rest.total(metric.operation().orElse(""), window),
+                                rest,
+                                window)
+                        .stream()
+                        .allMatch(value -> bound.comparison().holds(value, bound.limit())))
+                .isPresent();
     }
 
     /** A count is that of as long a time as the window has. */
@@ -225,7 +255,7 @@ public final class ThresholdEvaluator {
         Scope.Window scope = threshold.scope().window();
         int fired = scope.reference().map(step -> windows.faultsOf(step).size()).orElse(0);
         int unmeasured = fired - windows.of(scope).size();
-        return unmeasured <= 0
+        return unmeasured <= 0 || scope instanceof Scope.Before || scope instanceof Scope.After
                 ? ""
                 : "; " + unmeasured + " of " + fired + " firings left no time to measure";
     }

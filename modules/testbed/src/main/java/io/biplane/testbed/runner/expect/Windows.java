@@ -9,8 +9,10 @@ import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Turns the scopes of a scenario into stretches of the run that happened. */
 final class Windows {
@@ -44,26 +46,31 @@ final class Windows {
             return List.of(new Named("", new Samples.Window(0, endNanos)));
         }
         if (scope instanceof Scope.During during) {
-            return forSteps(
-                    during.step(), fault -> new Samples.Window(fault.fromNanos(), endOf(fault)));
+            return windowsOf(
+                    faultsOf(during.step()).stream(),
+                    fault -> new Samples.Window(fault.fromNanos(), endOf(fault)));
         }
         if (scope instanceof Scope.Within within) {
-            return forSteps(
-                    within.step(),
+            return windowsOf(
+                    faultsOf(within.step()).stream(),
                     fault -> new Samples.Window(
                             endOf(fault) + within.limitNanos(), nextAfter(fault)));
         }
         if (scope instanceof Scope.Before before) {
             return before.step().isEmpty()
                     ? List.of(new Named("", before()))
-                    : forSteps(
-                            before.step().get(),
+                    : windowsOf(
+                            faultsOf(before.step().get()).stream().limit(1),
                             fault -> new Samples.Window(warmupNanos, fault.fromNanos()));
         }
         Scope.After after = (Scope.After) scope;
         return after.step().isEmpty()
                 ? List.of(new Named("", new Samples.Window(lastEnd(), endNanos)))
-                : forSteps(after.step().get(), fault -> new Samples.Window(endOf(fault), endNanos));
+                : windowsOf(
+                        faultsOf(after.step().get()).stream()
+                                .max(Comparator.comparingLong(this::endOf))
+                                .stream(),
+                        fault -> new Samples.Window(endOf(fault), endNanos));
     }
 
     /** Whether any step that a scope names has fired. */
@@ -97,16 +104,11 @@ final class Windows {
         return faults.stream().filter(fault -> ids.contains(fault.step())).toList();
     }
 
-    private List<Named> forSteps(
-            String reference, java.util.function.Function<FaultWindow, Samples.Window> windowOf) {
-        List<Named> windows = new ArrayList<>();
-        for (FaultWindow fault : faultsOf(reference)) {
-            Samples.Window window = windowOf.apply(fault);
-            if (window.fromNanos() < window.untilNanos()) {
-                windows.add(new Named(fault.step(), window));
-            }
-        }
-        return windows;
+    private static List<Named> windowsOf(
+            Stream<FaultWindow> firings, Function<FaultWindow, Samples.Window> windowOf) {
+        return firings.map(fault -> new Named(fault.step(), windowOf.apply(fault)))
+                .filter(named -> named.window().fromNanos() < named.window().untilNanos())
+                .toList();
     }
 
     private long endOf(FaultWindow fault) {

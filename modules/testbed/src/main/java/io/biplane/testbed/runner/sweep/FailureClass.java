@@ -6,6 +6,7 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.WorkloadFailed;
 
@@ -113,12 +114,16 @@ public record FailureClass(Kind kind, String name, String witness)
                                 isOnlyCutOff(threshold) ? "the run ended first" : "")));
     }
 
-    /** Any step breaks a bound of its duration in this way, if the horizon is near enough. */
+    /**
+     * Any step or wait breaks a bound of its duration or of errors in this way, if the horizon is
+     * near enough.
+     */
     private static boolean isOnlyCutOff(ThresholdResult result) {
-        return result.threshold().metric() instanceof Metric.StepDuration
-                && result.threshold().bound() instanceof Bound.Absolute bound
-                && result.value().stream()
-                        .anyMatch(nanos -> bound.comparison().holds(nanos, bound.limit()));
+        return result.measured().endsWith(ThresholdResult.RUN_ENDED_FIRST)
+                || result.threshold().metric() instanceof Metric.StepDuration
+                        && result.threshold().bound() instanceof Bound.Absolute bound
+                        && result.value().stream()
+                                .anyMatch(nanos -> bound.comparison().holds(nanos, bound.limit()));
     }
 
     /** A cluster is to be available; of all else a least value is a wish to see something. */
@@ -134,11 +139,19 @@ public record FailureClass(Kind kind, String name, String witness)
 
     private static FailureClass of(CheckResult check) {
         return switch (check.kind()) {
-            case ALWAYS -> new FailureClass(Kind.CHECK, check.name(), witness(check.signature()));
+            case ALWAYS ->
+                new FailureClass(
+                        check.signature().equals(CheckResult.NOT_BROKEN)
+                                ? Kind.ABSENCE
+                                : Kind.CHECK,
+                        check.name(),
+                        witness(check.signature()));
             // All firings of a step that repeats are one step.
             case STEP ->
                 new FailureClass(
-                        Kind.STEP,
+                        check.signature().startsWith(StepOutcome.Ending.NEVER_FIRED.words())
+                                ? Kind.ABSENCE
+                                : Kind.STEP,
                         check.name().replaceAll("#[0-9]+", ""),
                         witness(check.signature()));
             case INVARIANT -> ofInvariant(check.signature());

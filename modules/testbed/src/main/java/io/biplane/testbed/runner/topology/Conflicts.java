@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.topology;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -52,13 +53,30 @@ public final class Conflicts {
     private boolean isMeanwhile(TimelineStep earlier, TimelineStep step, boolean isWrittenFirst) {
         if (!(earlier.trigger() instanceof StepTrigger.At began)
                 || !(step.trigger() instanceof StepTrigger.At at)
-                || began.atNanos() > at.atNanos()
                 || began.atNanos() == at.atNanos() && !isWrittenFirst) {
             return false;
         }
-        return earlier.forNanos().isPresent()
-                ? at.atNanos() < endNanos(earlier)
-                : steps.stream().noneMatch(Conflicts::mayEndOthers);
+        return lastsAt(scenario, earlier, at.atNanos());
+    }
+
+    /** Whether a step has certainly begun by an instant, and nothing has ended it. */
+    static boolean lastsAt(Scenario scenario, TimelineStep step, long atNanos) {
+        if (!(step.trigger() instanceof StepTrigger.At began)
+                || began.atNanos() > atNanos
+                || atNanos >= endNanos(step)) {
+            return false;
+        }
+        FaultBudget budget = scenario.budget();
+        boolean mayWait = budget.isRecoverable() || budget.unavailableMax().isPresent();
+        return !mayWait
+                && budget.quiet().stream()
+                        .noneMatch(quiet -> quiet.fromNanos() <= atNanos
+                                && quiet.untilNanos() > began.atNanos())
+                && scenario.timeline().stream()
+                        .filter(Conflicts::mayEndOthers)
+                        .allMatch(other -> other.trigger() instanceof StepTrigger.At at
+                                && (at.atNanos() < began.atNanos() && other.verb() instanceof Remedy
+                                        || at.atNanos() > atNanos));
     }
 
     private static boolean mayEndOthers(TimelineStep step) {
@@ -68,8 +86,10 @@ public final class Conflicts {
 
     private void note(TimelineStep step, TimelineStep earlier, List<Note> notes) {
         Verb verb = step.verb();
-        Effect before = earlier.verb().effect();
-        boolean isDown = before == Effect.ENDS || before == Effect.DRAINS_AND_ENDS;
+        // Damage needs no process, and a torn tail is there for the loss of power.
+        boolean isDown = earlier.verb().endsAtOnce()
+                && !(verb instanceof MachineFault.DamageDisk
+                        || verb instanceof MachineFault.TornTail);
         if (!isDown && !(isOfDisk(verb) && isOfDisk(earlier.verb()))) {
             return;
         }

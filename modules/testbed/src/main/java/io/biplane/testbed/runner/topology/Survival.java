@@ -3,14 +3,11 @@ package io.biplane.testbed.runner.topology;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.scenario.model.ClusterSpec;
-import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
-import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
-import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -79,30 +76,17 @@ public final class Survival {
         Set<NodeId> lost = new TreeSet<>(nodesLost(spec, step));
         if (step.trigger() instanceof StepTrigger.At at) {
             scenario.timeline().stream()
-                    .filter(other -> lastsAt(other, at.atNanos()))
+                    .filter(other -> Conflicts.lastsAt(scenario, other, at.atNanos()))
                     .forEach(other -> lost.addAll(nodesLost(spec, other)));
         }
         return lost;
-    }
-
-    private boolean lastsAt(TimelineStep step, long atNanos) {
-        if (!(step.trigger() instanceof StepTrigger.At at) || at.atNanos() > atNanos) {
-            return false;
-        }
-        return step.forNanos().isPresent()
-                ? atNanos < at.atNanos() + step.forNanos().getAsLong()
-                : scenario.timeline().stream().noneMatch(Survival::mayEndOthers);
-    }
-
-    private static boolean mayEndOthers(TimelineStep step) {
-        Effect effect = step.verb().effect();
-        return step.verb() instanceof Remedy || effect == Effect.BOOTS || effect == Effect.REPLACES;
     }
 
     /** Nodes of a cluster that certainly take no part while the step lasts. */
     private Set<NodeId> nodesLost(ClusterSpec spec, TimelineStep step) {
         Verb verb = step.verb();
         boolean takesAway = verb.effect() == Effect.ENDS
+                || verb.effect() == Effect.DRAINS_AND_ENDS
                 || verb.effect() == Effect.PAUSES
                 || verb instanceof NetworkFault.Isolate
                 || verb instanceof MachineFault.DiskStall;
@@ -110,21 +94,9 @@ public final class Survival {
         if (takesAway) {
             verb.sides()
                     .forEach(side -> side.forEach(target -> spec.founders().stream()
-                            .filter(node -> isMeant(spec, node, target))
+                            .filter(node -> node.isMeantBy(target, scenario.fullName(spec, "")))
                             .forEach(node -> lost.add(new NodeId(node.number())))));
         }
         return lost;
-    }
-
-    private boolean isMeant(ClusterSpec spec, NodeSpec node, Target target) {
-        if (target instanceof Target.Named named) {
-            return named.node().equals(scenario.fullName(spec, node.name()));
-        }
-        return target instanceof Target.OfPlace place
-                && place.place()
-                        .equals(
-                                place.kind() == Target.PlaceKind.REGION
-                                        ? node.region()
-                                        : node.zone());
     }
 }

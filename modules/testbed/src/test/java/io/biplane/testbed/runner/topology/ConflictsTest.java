@@ -32,7 +32,9 @@ class ConflictsTest {
                 "'kill: n1, for: 5s' | 'isolate: n1, for: 1s' | this does nothing to n1, which is down since step 'first' at 10s",
                 "'kill: n1, for: 1s' | 'partition: { between: [[n1], [others]] }'     | ''",
                 "'kill: n1, for: 5s' | 'partition: { between: [[n1, n2], [others]] }' | ''",
-                "'stop: n1'          | 'slow_cpu: { node: [n1, n2], factor: 2 }'      | this does nothing to n1, which is down since step 'first' at 10s",
+                "'stop: n1'          | 'isolate: n1'      | ''",
+                "'kill: n1'          | 'torn_tail: n1'      | ''",
+                "'kill: n1'          | 'slow_cpu: { node: [n1, n2], factor: 2 }'      | this does nothing to n1, which is down since step 'first' at 10s",
                 "'disk_stall: n1, for: 5s' | 'slow_disk: { node: n1, sync: 1s }'      | the disk of n1 has another fault since step 'first' at 10s: what this one does cannot be told apart",
                 "'disk_stall: n1, for: 5s' | 'slow_disk: { node: n2, sync: 1s }'      | ''",
                 "'kill: zone(us-east-a), for: 5s' | 'slow_cpu: { node: n4, factor: 2 }'      | this does nothing to n4, which is down since step 'first' at 10s, until it is back",
@@ -40,7 +42,7 @@ class ConflictsTest {
                 "'kill: n1, for: 5s' | 'isolate: zone(us-east-a)'      | ''",
                 "'disk_stall: n4, for: 5s' | 'disk_full: zone(us-east-a)'      | the disk of n4 has another fault since step 'first' at 10s: what this one does cannot be told apart",
                 "'disk_stall: n2, for: 5s' | 'disk_full: zone(us-east-a)'      | ''",
-                "'disk_stall: all_nodes, for: 5s' | 'disk_full: n2'      | the disk of n2 has another fault since step 'first' at 10s: what this one does cannot be told apart",
+                "'disk_full: all_nodes, for: 5s' | 'disk_stall: n2'      | the disk of n2 has another fault since step 'first' at 10s: what this one does cannot be told apart",
                 "'slow_cpu: { node: n1, factor: 2 }' | 'slow_disk: { node: n1, sync: 1s }' | ''",
             })
     void when_aFaultMeetsAnother_then_lintSaysWhatKeepsItFromShowing(

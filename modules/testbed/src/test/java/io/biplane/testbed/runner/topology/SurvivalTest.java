@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.testbed.runner.BiplaneEngine;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
@@ -38,11 +40,14 @@ class SurvivalTest {
                 "nodes: 9, regions: [a, b, c]             | 'kill: n1, for: 5s'      | 'kill: n4, for: 5s'               | ''",
                 "nodes: 9, regions: [a, b, c]             | 'kill: n1, for: 5s'      | 'kill: n2, for: 5s'               | 8",
                 "nodes: 9, regions: [a, b, c]             | 'kill: n1, for: 1s'      | 'kill: n2, for: 5s'               | ''",
+                "nodes: 3 | 'kill: all_nodes, for: 1s' | 'mark: m' | 7",
+                "nodes: 3 | 'drain: { node: [n1, n2], shutdown: true }' | 'mark: m' | 7",
+                "nodes: 3 | 'id: k, kill: n1, for: 9s }, { at: 11s, heal: k' | 'kill: n2' | ''",
                 "'nodes: 9, replicas: { main.kv: [n1, n2, n3] }' | 'pause: n3, for: 5s' | 'disk_stall: n2, for: 5s'     | 8",
             })
     void when_aTimelineTakesAQuorum_then_lintNamesTheStep(
             String cluster, String first, String second, String lines) throws Exception {
-        String text = FILE.formatted(cluster, first, second);
+        String text = FILE.formatted(cluster, first.replace("}, { at", "}\n  - { at"), second);
         List<Note> notes =
                 ScenarioFile.parse("lost.yaml", text, Overrides.NONE).scenarios(1).stream()
                         .flatMap(scenario -> new BiplaneEngine().notes(scenario).stream())
@@ -50,5 +55,20 @@ class SurvivalTest {
         assertThat(notes.stream().map(note -> String.valueOf(note.position().line())))
                 .containsExactlyElementsOf(lines.isEmpty() ? List.of() : List.of(lines));
         assertThat(notes).allMatch(note -> note.text().contains("no quorum"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{ max_unavailable: 1 }", "{ quiet: [[3s, 20s]] }"})
+    void when_aBudgetIsInBetween_then_nothingIsCertain(String budget) throws Exception {
+        String text = FILE.formatted("nodes: 3", "kill: n1", "kill: n2")
+                .replace("at: 10s", "at: 1s")
+                .replace("at: 12s", "at: 22s");
+
+        Scenario scenario = ScenarioFile.parse(
+                        "lost.yaml", text + "budget: " + budget, Overrides.NONE)
+                .scenarios(1)
+                .get(0);
+
+        assertThat(new BiplaneEngine().notes(scenario)).isEmpty();
     }
 }

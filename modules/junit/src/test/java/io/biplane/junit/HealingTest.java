@@ -1,0 +1,117 @@
+package io.biplane.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.VirtualCluster;
+import io.biplane.testbed.cluster.NodeStatus;
+
+/** A fault's handle ends that fault and no other; a test gets along with the steps of its file. */
+class HealingTest {
+    private static final String FILE = "now-and-then.yaml";
+
+    @BiplaneTest(seeds = 1)
+    void a_fault_that_was_healed_leaves_later_ones_alone(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault drained = chaos.drain("n1");
+        drained.heal();
+        Fault killed = chaos.kill("n1");
+        killed.heal();
+        clock.await(() -> cluster.node("n1").isReady()).within("20s");
+        Fault last = chaos.kill("n1");
+
+        drained.heal();
+        killed.heal();
+
+        assertThat(cluster.node("n1").isRunning()).isFalse();
+        assertThat(killed.isOver()).isTrue();
+        assertThat(last.isOver()).isFalse();
+        last.heal();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void all_that_is_healed_includes_drains_and_stops(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.drain("n1");
+        chaos.inject("stop: n2");
+
+        chaos.healAll();
+
+        clock.run("15s");
+        assertThat(cluster.nodes()).extracting(NodeStatus::state).containsOnly("live");
+    }
+
+    /** Was red under {@code strict}: the node had not started when the test was over. */
+    @BiplaneTest(seeds = 1)
+    void the_last_thing_may_be_to_heal_early(Chaos chaos, SimClock clock) {
+        Fault killed = chaos.inject("kill: n1, for: 1m");
+        clock.run("100ms");
+        killed.heal();
+    }
+
+    /** Was red under {@code strict}: the second heal found nothing. */
+    @BiplaneTest(seeds = 1)
+    void a_fault_may_be_healed_again_while_its_node_starts(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault stalled = chaos.stallDisk("n1");
+        clock.await(() -> !cluster.node("n1").isRunning()).within("40s");
+        stalled.heal();
+        stalled.heal();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(
+            value = FILE,
+            set = {
+                "strict=true",
+                "expect={}",
+                "timeline=[{ at: 0s, id: fault-1, mark: m }, { at: 0s, id: cut, isolate: n3 }]"
+            })
+    void steps_of_the_file_keep_their_ids_and_can_be_healed(Chaos chaos, SimClock clock) {
+        clock.run("100ms");
+        Fault paused = chaos.inject("{ pause: n1 }");
+
+        assertThat(paused.isOver()).isFalse();
+        paused.heal();
+        assertThat(paused.isOver()).isTrue();
+        chaos.inject("heal: cut");
+    }
+
+    /** Was red: the clients had stopped for most of the bound's time. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(
+            value = FILE,
+            set = {"timeline=[]", "expect={ overall: { kv.throughput: '> 8/s' } }"})
+    void bounds_end_at_the_horizon(SimClock clock) {
+        clock.run("6s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(
+            set = {"clusters.*.virtualized=false", "clusters.*.nodes=1", "clusters.*.version=24.1"})
+    void the_version_is_known_without_virtualization(
+            Chaos chaos, SimClock clock, VirtualCluster main) {
+        clock.await(chaos.inject("upgrade_binary: { node: n1, version: 24.2 }")::isOver)
+                .within("1m");
+        clock.await(chaos.inject("finalize: { virtual_cluster: system, version: 24.2 }")::isOver)
+                .within("1m");
+
+        assertThat(main.version()).isEqualTo("24.2");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(
+            value = FILE,
+            set = {
+                "clusters={ sim: { nodes: 1 }, west: { nodes: 1 } }",
+                "load.kv.cluster=sim",
+                "timeline=[]",
+                "expect={}"
+            })
+    void the_system_is_that_of_the_first_cluster(Cluster cluster) {
+        assertThat(cluster.virtualCluster("system").sql().query("SELECT 1")).hasSize(1);
+    }
+}
