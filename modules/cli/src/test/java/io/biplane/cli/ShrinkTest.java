@@ -112,6 +112,79 @@ class ShrinkTest {
                 """)).contains("id: open");
     }
 
+    /** Whatever is under way at a horizon has no answer. */
+    @Test
+    @Tag("slow")
+    void errors_are_not_made_by_an_earlier_end() throws Exception {
+        assertThat(shrunk("""
+                scenario: a gateway dies while its client waits
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 20, timeout: 30s } }
+                timeline:
+                  - { at: 1s, id: k, kill: [n2, n3], for: 8s }
+                  - { at: 8s, id: culprit, kill: n1, for: 1s }
+                horizon: 20s
+                expect: { during k: { kv.errors: 0 } }
+                """)).contains("id: culprit");
+    }
+
+    @Test
+    void a_statement_keeps_the_settings_that_it_shows() throws Exception {
+        assertThat(shrunk("""
+                scenario: a setting is not what it should be
+                clusters: { east: { nodes: 1, storage: heap, settings: { server.shutdown.initial_wait: 2s } } }
+                timeline:
+                  - { at: 1s, id: culprit, set_setting: { setting: server.shutdown.initial_wait, value: 3s } }
+                  - { at: 2s, sql: { statement: SHOW CLUSTER SETTING server.shutdown.initial_wait, rows: [2s] } }
+                horizon: 3s
+                """)).contains("id: culprit", "initial_wait: 2s");
+    }
+
+    @Test
+    void what_stays_compared_has_the_value_that_runs() throws Exception {
+        assertThat(shrunk("""
+                scenario: a length is compared
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, id: p, pause: n1, for: 1s }]
+                compare: { timeline.p.for: [100ms, 2s] }
+                horizon: 4s
+                expect: { overall with for=2s: { kv.max: < 1s } }
+                """)).contains("    for: 2s\n");
+    }
+
+    @Test
+    void a_quiet_window_without_an_answer_needs_few_operations() throws Exception {
+        assertThat(shrunk("""
+                scenario: a service stays off
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, sql: ALTER VIRTUAL CLUSTER main STOP SERVICE }]
+                budget: { quiet: [[4s, 7s]] }
+                horizon: 8s
+                """)).containsPattern("only: \\[1/[0-9]+]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expect: { always: [not linearizable(kv)] }",
+                "strict: true\ntimeline: [{ when: dead(n1), mark: m }]"
+            })
+    void what_did_not_happen_is_not_shrunk_to_nothing(String end) throws Exception {
+        Path file = Files.writeString(folder.resolve("given.yaml"), """
+                scenario: all goes well
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                horizon: 1s
+                """ + end);
+        Session session = new Session();
+
+        assertThat(session.run("shrink", "" + file, "--out", "" + folder.resolve("small.yaml")))
+                .isEqualTo(2);
+        assertThat(session.err()).contains("something did not happen that had to");
+    }
+
     private String shrunk(String scenario) throws Exception {
         Path file = Files.writeString(folder.resolve("given.yaml"), scenario);
         Path out = folder.resolve("small.yaml");

@@ -15,6 +15,7 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.shrink.Failing;
 import io.biplane.cli.shrink.Judge;
+import io.biplane.cli.store.RunDirectory;
 import io.biplane.report.console.Style;
 import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
@@ -134,12 +135,17 @@ public final class BlameCommand implements Callable<Integer> {
 
     /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
     private String named(Failing failing, Variant failed) {
-        List<String> words = new ArrayList<>(List.of(ShellWord.of(target)));
-        if (!Files.isDirectory(target)) {
-            words.addAll(List.of("--seed", String.valueOf(failing.file().seed())));
-            words.addAll(failing.flags());
-            choosing(failed).stream().filter(flag -> !words.contains(flag)).forEach(words::add);
+        boolean isFolder = Files.isDirectory(target);
+        if (isFolder && choosing(failed).isEmpty()) {
+            return ShellWord.of(target);
         }
+        // A folder is replayed with all its variants; its file has the run's flags in it.
+        List<String> words = new ArrayList<>(List.of(
+                ShellWord.of(isFolder ? target.resolve(RunDirectory.SCENARIO) : target),
+                "--seed",
+                String.valueOf(failing.file().seed())));
+        words.addAll(isFolder ? List.of() : failing.flags());
+        choosing(failed).stream().filter(flag -> !words.contains(flag)).forEach(words::add);
         return String.join(" ", words);
     }
 

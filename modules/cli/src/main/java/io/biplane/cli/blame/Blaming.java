@@ -70,7 +70,7 @@ final class Blaming {
         say(String.format(
                 Locale.ROOT,
                 "%s, after %.1f s; trying %d futures from each of %d moments on",
-                baseline.failure(),
+                baseline.what(),
                 baseline.endNanos() / 1e9,
                 means.futures(),
                 means.moments()));

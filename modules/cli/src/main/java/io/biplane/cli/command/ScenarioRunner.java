@@ -12,6 +12,7 @@ import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
 import io.biplane.cli.store.Checkpoints;
 import io.biplane.cli.store.ReplayLine;
+import io.biplane.cli.store.RunDirectory;
 import io.biplane.cli.store.RunFolder;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.cli.threads.WritingThreads;
@@ -115,7 +116,7 @@ final class ScenarioRunner {
     private RunResult runIn(RunFolder folder, RunHeader header, ScenarioFile file)
             throws IOException {
         environment.timings().enter(Timings.Phase.BOOT);
-        folder.write("scenario.yaml", file.expanded(file.seed()));
+        folder.write(RunDirectory.SCENARIO, file.expanded(file.seed()));
         folder.log(
                 environment.now().get(),
                 "start " + header.replayCommand() + " build " + header.buildId());

@@ -114,18 +114,24 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     /**
-     * The variants that are held against each other: by name, and the rest in their order. A single
-     * one needs its namesake alone.
+     * The variants that are held against each other: by name, and the rest in their order. Fewer
+     * need their namesakes alone, and a single one without is held against each.
      */
     private static List<List<Variant>> pairs(Side one, Side another) throws InvalidScenario {
         List<Variant> first = variants(one);
         List<Variant> second = variants(another);
         List<String> common =
                 labels(first).stream().filter(labels(second)::contains).toList();
-        boolean isSingle = common.size() == 1 && Math.min(first.size(), second.size()) == 1;
-        if (first.size() != second.size() && !isSingle) {
-            throw CommandFailure.usage("the two have other variants: " + labels(first) + " and "
-                    + labels(second) + "; leave one of each with --set");
+        if (common.isEmpty() && Math.min(first.size(), second.size()) == 1) {
+            return first.stream()
+                    .flatMap(left -> second.stream().map(right -> List.of(left, right)))
+                    .toList();
+        }
+        if (first.size() != second.size()
+                && common.size() < Math.min(first.size(), second.size())) {
+            throw CommandFailure.usage(
+                    "the two have other variants: " + labels(first) + " and " + labels(second)
+                            + "; run one of each, chosen with --set, and name the two folders");
         }
         List<Variant> rest = new ArrayList<>(second);
         rest.removeIf(variant -> common.contains(label(variant)));

@@ -32,7 +32,9 @@ final class Recent {
 
     /** A message was put into a mailbox in a step of the simulation. */
     void add(long atNanos, long step, Trace.Mailboxed actor, Object message) {
-        Optional<Seen> reason = impulse.filter(seen -> seen.step() == step);
+        // What the runner sends between two steps has the number of the last, wherever that was.
+        Optional<Seen> reason =
+                impulse.filter(seen -> seen.step() == step && seen.mayReach(actor.hostName()));
         long behind = events.isEmpty() ? 0 : events.getLast().number() + 1;
         keep(queued, new Seen.Queued(behind, atNanos, reason, actor, message));
     }

@@ -21,6 +21,13 @@ record Seen(long number, long step, TraceEvent event) {
                 || event instanceof TraceEvent.OutsideInput;
     }
 
+    /** Whether it can put a message into a mailbox of a host; to others a host sends packets. */
+    boolean mayReach(String host) {
+        return event instanceof TraceEvent.Controlled
+                || event instanceof TraceEvent.OutsideInput
+                || event.host().equals(host);
+    }
+
     /**
      * A message that was put into a mailbox.
      *

@@ -16,8 +16,8 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -165,15 +165,36 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         for (Variant.Choice choice : scenario.variant().choices()) {
             if (bounds().noneMatch(
                             bound -> bound.scope().variant().equals(Optional.of(choice.label())))) {
-                Tree value = chosen(tree.at(COMPARE, choice.path()).orElseThrow(), choice);
-                plain = KeyPath.parse(choice.path()).set(plain, value).orElse(plain);
-                plain = Overlay.without(plain, List.of(COMPARE, choice.path()));
+                plain = Overlay.without(with(plain, choice), List.of(COMPARE, choice.path()));
             }
         }
         if (plain.at(COMPARE).map(Tree::keys).orElse(List.of()).isEmpty()) {
             plain = Overlay.without(plain, COMPARE);
         }
         return Expected.only(plain, failure, judge);
+    }
+
+    private Tree with(Tree file, Variant.Choice choice) {
+        Tree value = chosen(tree.at(COMPARE, choice.path()).orElseThrow(), choice);
+        return KeyPath.parse(choice.path()).set(file, value).orElse(file);
+    }
+
+    /**
+     * A smaller file in which what is still compared has in its own place, too, the value that
+     * runs.
+     */
+    Tree withComparedValues(Tree smaller) {
+        Tree file = smaller;
+        for (Variant.Choice choice : scenario.variant().choices()) {
+            file = smaller.at(COMPARE, choice.path()).isPresent() ? with(file, choice) : file;
+        }
+        return file;
+    }
+
+    /** What fails, and in which variant. */
+    public String what() {
+        String label = scenario.variant().label();
+        return failure + (label.isEmpty() ? "" : " (variant " + label + ")");
     }
 
     /** The bounds that the failure is about. */
@@ -213,7 +234,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
 
     /**
      * Ids of the statements up to one whose demand is what failed; none for another failure.
-     * Without those that made its rows it would fail for that reason alone.
+     * Without those that made its rows or settings it would fail for that reason alone.
      */
     List<String> demandedOf() {
         List<String> failed = judged.run().variants().stream()
@@ -223,7 +244,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                 .toList();
         List<String> statements = new ArrayList<>();
         for (FaultWindow window : judged.fired()) {
-            if (scenario.steps(window.step()).get(0).verb() instanceof AdminVerb.Sql) {
+            if (scenario.steps(window.step()).get(0).verb().facts().course()
+                    == VerbFacts.Course.STATEMENT) {
                 statements.add(window.step());
                 if (failed.contains("step " + window.step())) {
                     return statements;

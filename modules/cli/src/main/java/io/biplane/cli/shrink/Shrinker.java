@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
@@ -269,6 +270,8 @@ final class Shrinker {
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = Cuts.details(whole).stream()
                 .filter(path -> !needed.contains(path))
+                // What a statement shows may be a setting.
+                .filter(path -> fixed.isEmpty() || !path.contains(ClusterKeys.SETTINGS.name()))
                 .filter(path -> judge.read(text(Overlay.without(whole, path))).isPresent())
                 .toList();
         leaveOut(removable, kept -> {

@@ -49,7 +49,7 @@ final class Shrinking {
                 + failing.file().seed());
         Baseline baseline =
                 Baseline.of(failing, variant, judge, environment.interruption()::isRequested);
-        say(baseline.failure() + ": " + baseline.size());
+        say(baseline.what() + ": " + baseline.size());
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Trials trials = new Trials(
                     judge,

@@ -33,7 +33,10 @@ public record Smallest(Judge judge, Baseline baseline, String text) {
 
     static Smallest of(Judge judge, Baseline baseline, Trials trials, Consumer<Tree> smaller) {
         Tree file = new Shrinker(judge, trials, baseline.tree(), smaller).shrink(baseline);
-        return new Smallest(judge, baseline, TreeWriter.write(ScenarioKeys.SCENARIO.shorten(file)));
+        return new Smallest(
+                judge,
+                baseline,
+                TreeWriter.write(ScenarioKeys.SCENARIO.shorten(baseline.withComparedValues(file))));
     }
 
     /** What the text says. */

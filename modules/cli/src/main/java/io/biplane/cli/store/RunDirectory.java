@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param line what identifies it
  */
 public record RunDirectory(ScenarioFile file, ReplayLine line) {
-    private static final String SCENARIO = "scenario.yaml";
+    /** The file of a folder that has its run's scenario, expanded. */
+    public static final String SCENARIO = "scenario.yaml";
 
     /** Reads the folder of a run that is to be made again. */
     public static RunDirectory read(Path folder) throws InvalidScenario {

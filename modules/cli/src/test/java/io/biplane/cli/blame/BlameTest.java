@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** {@code blame}, of a run whose point of no return is known. */
 class BlameTest {
@@ -252,5 +253,40 @@ class BlameTest {
         Session session = new Session();
         assertThat(session.run("blame", "--help")).isZero();
         Golden.check(Path.of("src/test/resources/help/blame.txt"), session.out());
+    }
+
+    @Test
+    void the_variant_that_fails_is_named_and_replayed_alone() throws Exception {
+        Path file = Files.writeString(folder.resolve("two.yaml"), """
+                scenario: one variant fails
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, id: p, pause: n1, for: 1s }]
+                compare: { timeline.p.for: [100ms, 1s] }
+                horizon: 3s
+                expect: { overall: { kv.max: < 500ms } }
+                """);
+        Path store = folder.resolve("store");
+        assertThat(new Session().with("BIPLANE_OUT", "" + store).run("run", "" + file, "-q"))
+                .isEqualTo(1);
+
+        for (Path target : List.of(file, store.resolve("latest"))) {
+            Session session = new Session();
+            session.run(
+                    "blame",
+                    "" + target,
+                    "--futures",
+                    "2",
+                    "--moments",
+                    "2",
+                    "--out",
+                    "" + folder.resolve("two.svg"));
+
+            assertThat(session.err()).contains("(variant for=1s)");
+            String line = session.out().replaceFirst("(?s).*biplane (replay .*?) --step.*", "$1");
+            Session replay = new Session().with("BIPLANE_OUT", "" + folder.resolve("again"));
+            assertThat(line).endsWith(".yaml --seed 1 --set timeline.p.for=1s");
+            assertThat(replay.run(line.split(" "))).as(replay.err()).isEqualTo(1);
+        }
     }
 }

@@ -231,4 +231,36 @@ class DiffTest {
                 .as(session.err())
                 .isZero();
     }
+
+    /** It was told as an effect of whatever another machine had done last. */
+    @Test
+    void what_the_horizon_sends_has_no_cause_on_another_machine() throws Exception {
+        String late = SMALL.replace("2s", "6s") + "timeline: [{ at: 4s, kill: n3, for: 1s }]";
+        Session session = session();
+
+        assertThat(session.run("diff", "" + file("late.yaml", late), "--duration", "5s"))
+                .isEqualTo(1);
+        assertThat(session.out()).doesNotContain("led to the first");
+    }
+
+    @Test
+    void fewer_variants_need_their_namesakes_alone_and_one_without_meets_each() throws Exception {
+        String file = ""
+                + file(
+                        "four.yaml",
+                        SMALL.replace("2s", "200ms")
+                                + "compare: { load.kv.keys: [5, 6], load.kv.clients: [1, 2] }");
+        Session half = session();
+        Session another = session();
+
+        assertThat(half.run("diff", file, "--set", "load.kv.keys=5"))
+                .as(half.err())
+                .isZero();
+        assertThat(another.run(
+                        "diff", file, "--set", "load.kv.keys=5", "--set", "load.kv.clients=3"))
+                .as(another.err())
+                .isEqualTo(1);
+        assertThat(another.out().lines().filter(line -> line.contains("the runs part")))
+                .hasSize(4);
+    }
 }
