@@ -20,7 +20,6 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -172,7 +171,7 @@ final class Trial {
             claims.addAll(leader.claims, leader.thrown.isEmpty());
             if (leader.thrown.isEmpty()) {
                 claimBounds(result);
-                claimSteps(result, leader.trace);
+                claimSteps(scenario, result, leader.trace);
                 counted.add(result);
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
@@ -216,13 +215,13 @@ final class Trial {
     }
 
     /** Else a test would find that what never takes place does no harm. */
-    private void claimSteps(VariantResult result, TestTrace trace) {
+    private void claimSteps(Scenario scenario, VariantResult result, TestTrace trace) {
         String with = with(result.variant().label());
         for (StepOutcome step : result.findings().steps()) {
-            if (!step.isDrawn()) {
-                claims.add(
-                        "step " + step.group() + " fired" + with,
-                        step.ending() != StepOutcome.Ending.NEVER_FIRED);
+            boolean hasFired = step.ending() != StepOutcome.Ending.NEVER_FIRED;
+            // What it waits for may be left out.
+            if (!step.isDrawn() && (hasFired || scenario.omitted().steps() == 0)) {
+                claims.add("step " + step.group() + " fired" + with, hasFired);
             }
         }
         for (CheckResult check : result.findings().checks()) {
@@ -232,13 +231,20 @@ final class Trial {
                         check.outcome() != Outcome.UNKNOWN);
             }
         }
-        List<String> effective = result.findings().effective(result.course().faults()).stream()
-                .map(FaultWindow::step)
-                .toList();
         trace.begun().stream()
                 .filter(step -> step.verb().facts().fault())
                 .forEach(step -> claims.add(
-                        "a fault of the test took effect" + with, effective.contains(step.id())));
+                        "a fault of the test took effect" + with, tookEffect(step.id(), result)));
+    }
+
+    /** On one of its machines at least; each that it did nothing to is told once. */
+    private static boolean tookEffect(String step, VariantResult result) {
+        long idle = result.findings().steps().stream()
+                .filter(outcome -> outcome.step().equals(step) && outcome.isWithoutEffect())
+                .count();
+        return result.course().faults().stream()
+                .anyMatch(window -> window.step().equals(step)
+                        && (idle == 0 || idle < window.machines().size()));
     }
 
     /** The claim that a bound was tried. */

@@ -9,6 +9,8 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.VirtualCluster;
 import io.biplane.testbed.cluster.NodeStatus;
 
+import java.time.Duration;
+
 /** A fault's handle ends that fault and no other; a test gets along with the steps of its file. */
 class HealingTest {
     private static final String FILE = "now-and-then.yaml";
@@ -42,6 +44,42 @@ class HealingTest {
 
         clock.run("15s");
         assertThat(cluster.nodes()).extracting(NodeStatus::state).containsOnly("live");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_killed_node_starts_also_if_it_has_lost_its_power_since(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault killed = chaos.kill("n1");
+        chaos.powerOff("[n1, n2]").heal();
+        clock.run("100ms");
+
+        killed.heal();
+
+        assertThat(cluster.nodes()).allMatch(NodeStatus::isRunning);
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "strict=false")
+    void a_drain_of_all_does_not_wait_for_those_that_are_drained(Chaos chaos, SimClock clock) {
+        chaos.drain("all_nodes");
+
+        chaos.healAll();
+
+        assertThat(clock.now()).isLessThan(Duration.ofMinutes(1));
+    }
+
+    /** Neither is vacuous: the kill has met a node, and the step waits for what is left out. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(
+            value = FILE,
+            set = {
+                "expect={}",
+                "omit=p",
+                "timeline=[{ at: 1s, kill: n3 }, { at: 1s, id: p, kill: n1 }, { when: down(n1), mark: m }]"
+            })
+    void a_part_of_a_fault_or_of_a_timeline_is_enough(Chaos chaos, SimClock clock) {
+        clock.run("2s");
+        chaos.kill("[n2, n3]");
     }
 
     /** Was red under {@code strict}: the node had not started when the test was over. */

@@ -8,10 +8,10 @@ public interface Fault {
     boolean isOver();
 
     /**
-     * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew. A
-     * node that has ended itself meanwhile is started by {@link Chaos#healAll}. A fault that still
-     * waits for the scenario's budget is given up. Time passes until a drain that is under way is
-     * done, ten minutes at most.
+     * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew,
+     * unless it has done so since. A node that has ended itself meanwhile is started by
+     * {@link Chaos#healAll}. A fault that still waits for the scenario's budget is given up. Time
+     * passes until a drain that is under way is done, ten minutes at most.
      *
      * @throws TestMistake for a drain that has not begun
      */

@@ -25,6 +25,9 @@ final class RunChaos implements Chaos {
     private static final Set<Effect> LEAVING =
             EnumSet.of(Effect.DRAINS, Effect.DRAINS_AND_ENDS, Effect.ENDS);
 
+    /** Our choice: longer than a drain takes that has somewhere to go. */
+    private static final long STUCK_NANOS = 15_000_000_000L;
+
     @Override
     public Fault inject(String step) {
         RunningTest test = RunningTest.here();
@@ -180,9 +183,7 @@ final class RunChaos implements Chaos {
     private record Drained(TimelineStep step) implements Fault {
         @Override
         public boolean isOver() {
-            boolean isDown =
-                    step.verb().endsAtOnce() && RunningTest.here().run().keepsNode(step.id());
-            return isDone(step) && !isDown;
+            return isDone(step);
         }
 
         @Override
@@ -202,14 +203,22 @@ final class RunChaos implements Chaos {
                 release(step.id());
                 return;
             }
-            test.runUntil(
-                    () -> isDone(step),
-                    DrainOptions.DEFAULT.drainWait().toNanos(),
-                    RunClock.LOOK_NANOS);
-            if (test.run().keepsNode(step.id())) {
+            long rounds = DrainOptions.DEFAULT.drainWait().toNanos() / STUCK_NANOS;
+            // The last of several may have nobody left to give its leases to.
+            for (int i = 0;
+                    i < rounds && !test.runUntil(this::isOver, STUCK_NANOS, RunClock.LOOK_NANOS);
+                    i++) {
+                restartTaken(SimNode::isDrained);
+            }
+            restartTaken(SimNode::isDraining);
+        }
+
+        /** Those of its nodes that are down, or as far as {@code isDue} says. */
+        private void restartTaken(Predicate<SimNode> isDue) {
+            if (RunningTest.here().run().keepsNode(step.id())) {
                 List<String> drained = window(step).orElseThrow().machines();
                 restart(node ->
-                        drained.contains(node.name()) && (!node.isRunning() || node.isDraining()));
+                        drained.contains(node.name()) && (!node.isRunning() || isDue.test(node)));
             }
         }
     }
@@ -217,12 +226,13 @@ final class RunChaos implements Chaos {
     /** A node whose process a step has ended; what befalls its next one is not that step's. */
     private static final class Taken {
         private final SimNode node;
-        private final BooleanSupplier isTakenOver;
+
+        /** Present from the start of its next process on. */
         private Optional<BooleanSupplier> hasEndedAgain = Optional.empty();
 
         Taken(SimNode node) {
             this.node = node;
-            this.isTakenOver = node.isTakenOverFromNow();
+
             node.whenRunning(() -> hasEndedAgain = Optional.of(node.isTakenOverFromNow()));
         }
 
@@ -232,7 +242,7 @@ final class RunChaos implements Chaos {
         }
 
         boolean isKept() {
-            return !isTakenOver.getAsBoolean();
+            return hasEndedAgain.isEmpty();
         }
     }
 

@@ -67,7 +67,11 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public long acknowledged() {
-        return total().ok();
+        long ok = total().ok();
+        if (ok > 0) {
+            judged();
+        }
+        return ok;
     }
 
     @Override

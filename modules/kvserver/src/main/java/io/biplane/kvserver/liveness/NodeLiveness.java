@@ -388,7 +388,11 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         LivenessView view = setup.view().current();
         for (LivenessRecord record : records) {
             if (!record.node().equals(setup.self()) || own.isOfThisProcess(record)) {
+                LivenessView known = view;
                 view = view.with(record, setup.clock().peek());
+                if (view != known) {
+                    setup.services().measured(new LivenessLearnt(record, setup.settings()));
+                }
             }
         }
         setup.view().set(view);

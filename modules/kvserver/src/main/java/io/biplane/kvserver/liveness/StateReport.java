@@ -5,6 +5,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.NodeState;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -18,11 +19,8 @@ import java.util.TreeMap;
 final class StateReport {
     private final NodeLivenessSetup setup;
     private final TreeMap<NodeId, NodeState> shown = new TreeMap<>();
-    /** When this node has told others to be down. */
-    private final TreeMap<NodeId, Down> toldDown = new TreeMap<>();
-
-    /** @param epoch of the record that had run out */
-    private record Down(long epoch, Timestamp at) {}
+    /** Epochs in which this node has told others to be down. */
+    private final TreeMap<NodeId, Long> toldDown = new TreeMap<>();
 
     StateReport(NodeLivenessSetup setup) {
         this.setup = setup;
@@ -40,29 +38,22 @@ final class StateReport {
                 continue; // nobody tells it now: it is still to be told
             }
             NodeState before = shown.put(node, state);
-            if (state != before && isMine(view.records().get(node), isDown, speaksForOthers, now)) {
+            if (state != before && isMine(view.records().get(node), isDown, speaksForOthers)) {
                 setup.services().emit(new KvServerChange.NodeStateChanged(node, state));
             }
         }
     }
 
-    private boolean isMine(
-            LivenessRecord record, boolean isDown, boolean speaksForOthers, Timestamp now) {
+    private boolean isMine(LivenessRecord record, boolean isDown, boolean speaksForOthers) {
         if (record.node().equals(setup.self())) {
             return !isDown;
         }
         if (isDown && speaksForOthers) {
-            toldDown.put(record.node(), new Down(record.epoch(), now));
+            toldDown.put(record.node(), record.epoch());
             return true;
         }
-        // Who comes back in a later epoch tells it itself; if that is so soon, it may have done so
-        // before.
-        long soonNanos = setup.config().liveness().heartbeatNanos();
-        return !isDown
-                && Optional.ofNullable(toldDown.remove(record.node()))
-                        .filter(down -> down.epoch() == record.epoch()
-                                || down.at().plusNanos(soonNanos).isAfter(now))
-                        .isPresent();
+        // Who comes back in a later epoch tells it itself.
+        return !isDown && Objects.equals(toldDown.remove(record.node()), record.epoch());
     }
 
     private static Optional<NodeId> lowestLive(LivenessView view, Timestamp now) {

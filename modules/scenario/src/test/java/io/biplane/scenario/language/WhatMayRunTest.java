@@ -55,6 +55,12 @@ class WhatMayRunTest {
                 .contains(note);
     }
 
+    @Test
+    void a_role_that_no_dead_node_has_cannot_be_down() {
+        assertThatThrownBy(() -> read("{ when: down(leader(main.kv)), mark: m }", ""))
+                .hasMessageContaining("is no leader or follower");
+    }
+
     /** Both were left out of the one variant that they are written for. */
     @Test
     void what_is_written_for_an_omission_is_judged_or_refused() throws InvalidScenario {
@@ -74,5 +80,9 @@ class WhatMayRunTest {
                         compared + "expect: { during k with faults=pause: { kv.errors: 0 } }"))
                 .hasMessageContaining(
                         "no variant judges this: with faults=pause its step is left out");
+        // Neither another variant nor what else is left out, as by a swarm, makes it a mistake.
+        String fitting = compared + "expect: { during k with faults=kill: { kv.errors: 0 } }";
+        assertThat(read(timeline, fitting).scenarios(1)).hasSize(2);
+        assertThat(read(timeline, fitting + "\nomit: k").scenarios(1)).hasSize(2);
     }
 }

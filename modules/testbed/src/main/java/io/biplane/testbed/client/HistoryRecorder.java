@@ -25,6 +25,8 @@ final class HistoryRecorder implements OperationRecorder {
     /** Node each client last sent to. */
     private final Map<String, String> nodeByClient = new TreeMap<>();
 
+    /** Node on which each last got a session. */
+    private final Map<String, String> gatewayByClient = new TreeMap<>();
     /** What each client gave up and its session may still answer. */
     private final Map<String, Late> late = new TreeMap<>();
 
@@ -78,7 +80,8 @@ final class HistoryRecorder implements OperationRecorder {
     }
 
     @Override
-    public void connected(ClientConfig client, long atNanos) {
+    public void connected(ClientConfig client, String node, long atNanos) {
+        gatewayByClient.put(client.name(), node);
         connectedByClient.putIfAbsent(client.name(), atNanos);
     }
 
@@ -185,12 +188,9 @@ final class HistoryRecorder implements OperationRecorder {
         }
     }
 
-    /**
-     * The node a client's session is on, as far as it has used it; empty when it never sent
-     * anything.
-     */
+    /** The node a client's session is on, or was last; empty when it never had one. */
     String gatewayOf(String client) {
-        return nodeByClient.getOrDefault(client, "");
+        return gatewayByClient.getOrDefault(client, "");
     }
 
     /** When the last of so many clients first had a session; empty when some never had one. */

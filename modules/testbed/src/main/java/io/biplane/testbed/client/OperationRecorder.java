@@ -17,8 +17,8 @@ interface OperationRecorder {
      */
     void started(ClientConfig client, Supplier<Stream<Pending>> waiting);
 
-    /** A client has a session. */
-    void connected(ClientConfig client, long atNanos);
+    /** A client has a session on a node. */
+    void connected(ClientConfig client, String node, long atNanos);
 
     /** An operation was first sent. */
     void invoked(ClientConfig client, String node, long atNanos, Pending pending);

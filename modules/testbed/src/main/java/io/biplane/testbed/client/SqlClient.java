@@ -408,7 +408,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         boolean wasReady = connection.isReady();
         Optional<String> refusal = connection.onSignal(signal);
         if (connection.isReady() && !wasReady) {
-            recorder.connected(config, sinceZero());
+            recorder.connected(config, connection.node(), sinceZero());
         }
         // Who asks for a connection and is refused has an error; the next operation tries again.
         if (refusal.isPresent() && !backlog.isEmpty()) {

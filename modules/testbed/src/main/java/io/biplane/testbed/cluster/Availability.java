@@ -1,5 +1,6 @@
 package io.biplane.testbed.cluster;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
@@ -7,8 +8,10 @@ import io.biplane.kvserver.change.NodeState;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -73,9 +76,23 @@ public final class Availability {
         return "former node " + id;
     }
 
-    /** What the others show the node on a machine to be. */
+    /** What node liveness shows the node on a machine to be. */
     public static NodeState shown(SimCluster cluster, SimNode machine) {
-        return machine.id().map(cluster.observer()::shown).orElse(NodeState.LIVE);
+        return machine.id().map(cluster.shown()::of).orElse(NodeState.LIVE);
+    }
+
+    /** The same of all nodes that have a record, former ones too; by their names. */
+    public static Map<String, NodeState> shown(SimClusters clusters) {
+        Map<String, NodeState> states = new TreeMap<>();
+        for (SimCluster cluster : clusters.all()) {
+            for (NodeId node : cluster.shown().nodes()) {
+                String name = cluster.nodeOf(node)
+                        .map(SimNode::name)
+                        .orElseGet(() -> formerName(cluster.fullName(node.toString())));
+                states.put(name, cluster.shown().of(node));
+            }
+        }
+        return states;
     }
 
     /** Whether a node would take part if it reached a majority. */

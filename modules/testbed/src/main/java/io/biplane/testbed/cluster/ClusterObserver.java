@@ -5,7 +5,6 @@ import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.KvServerChange;
-import io.biplane.kvserver.change.NodeState;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 
@@ -32,8 +31,6 @@ final class ClusterObserver {
     private final TreeMap<String, NodeView> nodes = new TreeMap<>();
     /** Which node's process runs on a machine, or ran there last. */
     private final TreeMap<String, NodeId> ids = new TreeMap<>();
-
-    private final ShownStates shown = new ShownStates();
 
     private final Consumer<String> onProcessEnd;
     private final BiConsumer<String, NodeId> identified;
@@ -161,8 +158,9 @@ final class ClusterObserver {
             }
         } else if (change instanceof KvServerChange.LeaseExpired expired) {
             leaseholders.remove(expired.range(), node);
-        } else if (change instanceof KvServerChange.NodeStateChanged changed) {
-            shown.tell(node, changed.node(), changed.state());
+        } else if (change instanceof KvServerChange.LeaseTransferred handed) {
+            // The next holder may not have heard of it yet.
+            leaseholders.replace(handed.range(), node, handed.to());
         }
     }
 
@@ -220,16 +218,6 @@ final class ClusterObserver {
         view.sessions = 0;
         view.served.clear();
         id(host).ifPresent(node -> leaders.values().removeIf(node::equals));
-    }
-
-    /** What a node is shown to be; {@code LIVE} as long as nobody has said anything. */
-    NodeState shown(NodeId node) {
-        return shown.of(
-                node,
-                ids.entrySet().stream()
-                        .filter(entry -> view(entry.getKey()).isReady)
-                        .map(Map.Entry::getValue)
-                        .toList());
     }
 
     NodeView view(String host) {

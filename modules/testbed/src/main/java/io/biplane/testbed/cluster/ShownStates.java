@@ -1,66 +1,62 @@
 package io.biplane.testbed.cluster;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.trace.Trace;
 import io.biplane.kvserver.change.NodeState;
+import io.biplane.kvserver.liveness.LivenessLearnt;
+import io.biplane.kvserver.liveness.LivenessView;
+import io.biplane.settings.registry.LiveSettings;
 
-import java.util.Collection;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
- * What the nodes show each other to be. Each change is told about once, by a node that takes itself
- * to be live; one that is cut off tells the same of all others, and is not believed as long as a
- * majority of nodes does not say so.
+ * What node liveness shows nodes to be: the view of one who learns each record as soon as any node
+ * does. What nodes tell of each other will not do: one that is cut off sees all others lapse
+ * (docs/decisions/0366).
  */
 final class ShownStates {
-    /** Which of two statements is the later one. */
-    private long count;
+    private final LongSupplier wallNanos;
+    private LivenessView view = LivenessView.EMPTY;
+    /** Of the node that has last brought news. */
+    private Optional<LiveSettings> settings = Optional.empty();
 
-    /** By whom it was told, then of whom. */
-    private final TreeMap<NodeId, TreeMap<NodeId, Told>> told = new TreeMap<>();
-
-    private final OwnStates own = new OwnStates();
-
-    /** One statement. */
-    private record Told(NodeState state, long number) {
-        boolean isDown() {
-            return state == NodeState.UNAVAILABLE || state == NodeState.DEAD;
-        }
+    /** @param wallNanos the time by which records run out */
+    ShownStates(LongSupplier wallNanos) {
+        this.wallNanos = wallNanos;
     }
 
-    void tell(NodeId by, NodeId of, NodeState state) {
-        NodeState meant = own.meant(by.toString(), of.toString(), state);
-        told.computeIfAbsent(by, first -> new TreeMap<>()).put(of, new Told(meant, count++));
-    }
-
-    /**
-     * What was last said of a node; {@code LIVE} as long as nobody has said anything.
-     *
-     * @param running nodes whose processes run
-     */
-    NodeState of(NodeId node, Collection<NodeId> running) {
-        long inTouch =
-                running.stream().filter(one -> isInTouch(one, running.size())).count();
-        boolean hasMajority = 2 * inTouch > running.size();
-        Told last = new Told(NodeState.LIVE, -1);
-        for (Map.Entry<NodeId, TreeMap<NodeId, Told>> by : told.entrySet()) {
-            Told statement = by.getValue().get(node);
-            boolean isBelieved = statement != null
-                    && (!statement.isDown()
-                            || !hasMajority
-                            || isInTouch(by.getKey(), running.size()));
-            if (isBelieved && statement.number() > last.number()) {
-                last = statement;
+    /** Listens to the processes on some machines. */
+    void watch(Trace trace, Predicate<String> isOwn) {
+        trace.onRareMeasurement((host, measurement) -> {
+            if (measurement instanceof LivenessLearnt learnt && isOwn.test(host)) {
+                learn(learnt);
             }
-        }
-        return last.state();
+        });
     }
 
-    /** Whether a node has fewer than half of all for down. */
-    private boolean isInTouch(NodeId node, int all) {
-        long down = told.getOrDefault(node, new TreeMap<>()).values().stream()
-                .filter(Told::isDown)
-                .count();
-        return 2 * down < all;
+    private void learn(LivenessLearnt learnt) {
+        if (view.record(learnt.record().node()).map(learnt.record()::supersedes).orElse(true)) {
+            view = view.with(learnt.record(), Timestamp.of(wallNanos.getAsLong()));
+            settings = Optional.of(learnt.settings());
+        }
+    }
+
+    /** Those that have a record. */
+    Set<NodeId> nodes() {
+        return view.records().keySet();
+    }
+
+    /** A node that has never been alive is unavailable, and not dead. */
+    NodeState of(NodeId node) {
+        NodeState state = settings.map(
+                        known -> view.state(node, Timestamp.of(wallNanos.getAsLong()), known))
+                .orElse(NodeState.UNAVAILABLE);
+        return state == NodeState.DEAD && view.records().get(node).expiration().isZero()
+                ? NodeState.UNAVAILABLE
+                : state;
     }
 }

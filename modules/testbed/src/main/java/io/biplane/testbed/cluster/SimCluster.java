@@ -63,6 +63,8 @@ public final class SimCluster {
     private final BootstrapPlan plan;
     private final ClusterObserver observer =
             new ClusterObserver(this::onProcessEnd, (host, node) -> node(host).identified(node));
+    private final ShownStates shown =
+            new ShownStates(() -> SimNode.medianWallNanos(this.nodes.values()));
     private final SimulationInvariants invariants;
     private final VersionOrder versionOrder;
     /** By name, in order of their numbers. */
@@ -105,6 +107,7 @@ public final class SimCluster {
         SimCluster cluster = new SimCluster(sim, config);
         sim.trace().onStateChange(cluster.observer::onEvent);
         sim.trace().onStateChange(cluster::onDrained);
+        cluster.shown.watch(sim.trace(), cluster::has);
         cluster.versionOrder.watch(sim.trace(), cluster::has);
         sim.trace().onDelivery(List.of(StoreLiveness.Promise.class), cluster::onPromise);
         for (NodeConfig node : config.nodes()) {
@@ -462,6 +465,10 @@ public final class SimCluster {
         TenantIsolation isolation = new TenantIsolation(this::has);
         isolation.watch(sim.trace());
         return isolation;
+    }
+
+    ShownStates shown() {
+        return shown;
     }
 
     ClusterObserver observer() {

@@ -255,6 +255,14 @@ public final class SimNode {
         toldOfStart.clear();
     }
 
+    /** What the clocks of most machines read. */
+    static long medianWallNanos(Collection<SimNode> nodes) {
+        return nodes.stream()
+                .mapToLong(node -> node.host().clock().wallNanos())
+                .sorted()
+                .toArray()[nodes.size() / 2];
+    }
+
     /** What the clocks of those read that run. */
     static long[] wallNanosOfRunning(Collection<SimNode> nodes) {
         long[] readings = new long[nodes.size()];

@@ -5,6 +5,7 @@ import io.biplane.testbed.result.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -54,6 +55,15 @@ final class LaneRecorder {
         if (track != null && track.open && track.value.equals(value)) {
             track.close(atNanos);
         }
+    }
+
+    /** Nobody has any other subject any more. */
+    void endAllBut(Set<String> subjects, long atNanos) {
+        tracks.forEach((subject, track) -> {
+            if (!subjects.contains(subject)) {
+                track.close(atNanos);
+            }
+        });
     }
 
     /** A holder is gone with all it had. */

@@ -1,13 +1,11 @@
 package io.biplane.testbed.observe;
 
-import io.biplane.base.id.NodeId;
 import io.biplane.kernel.cpu.Cpu;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.trace.StateChange;
-import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.NodeState;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
-import io.biplane.testbed.cluster.OwnStates;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
 
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -34,7 +31,7 @@ final class MachineLanes {
     private static final String STALLED = "STALLED";
 
     private final LaneRecorder liveness = new LaneRecorder(Lane.Kind.LIVENESS);
-    private final OwnStates own = new OwnStates();
+
     private final LaneRecorder disks = new LaneRecorder(Lane.Kind.DISK);
     private final LaneRecorder processors = new LaneRecorder(Lane.Kind.PROCESSOR);
     private final UseRecorder uses = new UseRecorder();
@@ -54,18 +51,12 @@ final class MachineLanes {
 
     private long lookedAtNanos;
 
-    private final BiFunction<String, NodeId, String> nameOf;
-
-    MachineLanes(String usualSync, BiFunction<String, NodeId, String> nameOf) {
-        this.nameOf = nameOf;
+    MachineLanes(String usualSync) {
         this.usualSync = usualSync;
     }
 
     void change(long atNanos, String host, StateChange change) {
-        if (change instanceof KvServerChange.NodeStateChanged shown) {
-            String node = nameOf.apply(host, shown.node());
-            liveness.begin(node, own.meant(host, node, shown.state()).name(), "", atNanos);
-        } else if (change instanceof SqlServerChange.SessionOpened) {
+        if (change instanceof SqlServerChange.SessionOpened) {
             connected(atNanos, host, 1);
         } else if (change instanceof SqlServerChange.SessionClosed) {
             connected(atNanos, host, -1);
@@ -133,6 +124,15 @@ final class MachineLanes {
         int count = Math.max(0, sessions.getOrDefault(host, 0) + more);
         sessions.put(host, count);
         connections.begin(host, String.valueOf(count), "", atNanos);
+    }
+
+    /**
+     * What node liveness shows now, by node; a name that has gone was that of a node which has
+     * moved.
+     */
+    void shown(long atNanos, Map<String, NodeState> states) {
+        liveness.endAllBut(states.keySet(), atNanos);
+        states.forEach((node, state) -> liveness.begin(node, state.name(), "", atNanos));
     }
 
     /** Looks how busy machines were since the last look. */

@@ -7,6 +7,7 @@ import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.NodeState;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
@@ -105,7 +106,7 @@ public final class RunRecorder implements TraceListener {
             String usualSync,
             BiFunction<String, NodeId, String> nameOf,
             ChangeListener listener) {
-        this.machines = new MachineLanes(usualSync, nameOf);
+        this.machines = new MachineLanes(usualSync);
         this.descriptors = new DescriptorLeaseLanes(nameOf);
 
         clusters.forEach(cluster -> series.put(cluster, new SeriesRecorder(cluster)));
@@ -235,8 +236,12 @@ public final class RunRecorder implements TraceListener {
         leases.look(atNanos, serves);
     }
 
-    /** Looks how busy machines are; to be called every so often, since zero. */
-    public void lookAtMachines(long atNanos, List<Host> hosts) {
+    /**
+     * Looks how busy machines are, and what node liveness shows of them; to be called every so
+     * often, since zero.
+     */
+    public void lookAtMachines(long atNanos, List<Host> hosts, Map<String, NodeState> shown) {
+        machines.shown(atNanos, shown);
         machines.look(atNanos, hosts);
     }
 

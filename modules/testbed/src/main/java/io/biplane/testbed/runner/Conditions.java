@@ -48,6 +48,16 @@ final class Conditions {
             // Nothing is drawn here: a draw is among nodes that run, and would miss the one meant.
             return targets.membersOf(group).stream().anyMatch(some -> is(some, node.state()));
         }
+        if (node.node() instanceof Target.OfRange role
+                && role.role() == Target.RangeRole.LEASEHOLDER) {
+            // A lease outlives its holder's process, at which no verb is aimed.
+            return targets.range(role.range())
+                    .flatMap(range -> range.cluster()
+                            .leaseholder(range.id())
+                            .flatMap(range.cluster()::nodeOf))
+                    .filter(holder -> is(holder, node.state()))
+                    .isPresent();
+        }
         return targets.resolve(step, List.of(List.of(node.node())), any -> true)
                 .filter(sides -> sides.get(0).stream()
                         .allMatch(name -> is(world.clusters().node(name), node.state())))

@@ -17,6 +17,7 @@ import io.biplane.testbed.cause.Troubles;
 import io.biplane.testbed.cause.Voters;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.SetUpFailed;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
@@ -347,7 +348,7 @@ final class VariantRun implements AutoCloseable {
             this.targets = targets;
             this.reading = request.inspection()
                     .map(inspection -> new TraceReading(inspection, simulation(), zero));
-            recorder.lookAtMachines(0, machines);
+            recorder.lookAtMachines(0, machines, Availability.shown(clusters()));
             messages.reached(0);
             observer.progress(scenario, 0);
         }
@@ -449,7 +450,7 @@ final class VariantRun implements AutoCloseable {
             if (at % PROGRESS_NANOS == 0) {
                 observer.progress(scenario, at);
                 if (hasLanes) {
-                    recorder.lookAtMachines(at, machines);
+                    recorder.lookAtMachines(at, machines, Availability.shown(clusters()));
                 }
             }
         }

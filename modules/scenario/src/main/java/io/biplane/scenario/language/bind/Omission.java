@@ -6,6 +6,7 @@ import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * Leaves out of a timeline what the key {@code faults} does not name and what {@code omit} does,
  * and with it what makes no sense any more: steps that wait for or heal a step that was left out,
  * bounds on its window, and {@code sometimes}, which tells what the whole timeline exercises,
- * unless it is written for a value of one of these two keys.
+ * unless it is written for the value of one of these two keys that leaves all that out.
  */
 final class Omission {
     private final List<TimelineStep> all;
@@ -75,31 +76,41 @@ final class Omission {
         return new Expectations(
                 written.always(),
                 written.sometimes().stream()
-                        .filter(coverage -> namesOmission(coverage.variant()))
+                        .filter(coverage -> coverage.variant()
+                                .flatMap(this::alone)
+                                .filter(own -> own.kept.equals(kept))
+                                .isPresent())
                         .toList(),
                 written.thresholds().stream().filter(this::makesSense).toList(),
                 written.budget(),
                 written.isStrict());
     }
 
-    /** Reports bounds that are written for this very omission, and left out by it. */
-    void check(Expectations written, ReadContext context) {
-        written.thresholds().stream()
-                .filter(bound -> kept.size() < all.size()
-                        && namesOmission(bound.scope().variant())
-                        && !makesSense(bound))
-                .forEach(bound -> context.report(
+    /** Reports bounds that are written for this variant's omission, and left out by that alone. */
+    void check(Expectations written, Variant variant, ReadContext context) {
+        for (Threshold bound : written.thresholds()) {
+            Optional<String> label = bound.scope().variant().filter(variant::has);
+            if (label.flatMap(this::alone)
+                    .filter(own -> own.kept.size() < all.size() && !own.makesSense(bound))
+                    .isPresent()) {
+                context.report(
                         bound.position(),
                         Problem.Kind.MEANING,
-                        "no variant judges this: with "
-                                + bound.scope().variant().orElseThrow() + " its step is left out",
-                        "write 'overall', or name a variant that has the step"));
+                        "no variant judges this: with " + label.get() + " its step is left out",
+                        "write 'overall', or name a variant that has the step");
+            }
+        }
     }
 
-    private static boolean namesOmission(Optional<String> variant) {
-        return variant.filter(label -> label.startsWith(ScenarioKeys.FAULTS.name() + "=")
-                        || label.startsWith(ScenarioKeys.OMIT.name() + "="))
-                .isPresent();
+    /** What is left by a value of one of the two keys, if a variant's label names one. */
+    private Optional<Omission> alone(String label) {
+        String[] words = label.split("=", 2);
+        if (words[0].equals(ScenarioKeys.FAULTS.name())) {
+            return Optional.of(of(all, Optional.of(List.of(words[1])), List.of()));
+        }
+        return words[0].equals(ScenarioKeys.OMIT.name())
+                ? Optional.of(of(all, Optional.empty(), List.of(words[1])))
+                : Optional.empty();
     }
 
     private boolean makesSense(Threshold threshold) {

@@ -121,7 +121,7 @@ public final class ScenarioBinder {
         List<String> omitted = fields.optional(ScenarioKeys.OMIT).orElse(List.of());
         omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
         Omission omission = Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted);
-        omission.check(expectations, context);
+        omission.check(expectations, identity.variant(), context);
         Expectations judged = omission.expectations(expectations).under(budget);
         Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
         BudgetBinder.noteShortWindows(

@@ -92,6 +92,12 @@ public final class ConditionText {
                     throw BadValue.meaning(
                             "any_minority is drawn for a verb, and has no state; name the nodes, or write any_node");
                 }
+                if (node instanceof Target.OfRange role
+                        && role.role() != Target.RangeRole.LEASEHOLDER
+                        && STATES.get(call.group(1)) == Condition.NodeState.DOWN) {
+                    throw BadValue.meaning(
+                            "a node that is down is no leader or follower; name it, or write down(any_node)");
+                }
                 return new Condition.Node(node, STATES.get(call.group(1)), position);
         }
     }

@@ -5,6 +5,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -75,8 +76,16 @@ public final class Conflicts {
                 && scenario.timeline().stream()
                         .filter(Conflicts::mayEndOthers)
                         .allMatch(other -> other.trigger() instanceof StepTrigger.At at
-                                && (at.atNanos() < began.atNanos() && other.verb() instanceof Remedy
+                                && (at.atNanos() < began.atNanos() && isOverAtOnce(other.verb())
                                         || at.atNanos() > atNanos));
+    }
+
+    /** Whether it does nothing to what comes later; of several nodes each waits for its turn. */
+    private static boolean isOverAtOnce(Verb verb) {
+        return verb instanceof Remedy
+                || verb instanceof ProcessVerb.Restart restart
+                        && restart.nodes().size() == 1
+                        && restart.nodes().get(0) instanceof Target.Named;
     }
 
     private static boolean mayEndOthers(TimelineStep step) {

@@ -43,6 +43,7 @@ class SurvivalTest {
                 "nodes: 3 | 'kill: all_nodes, for: 1s' | 'mark: m' | 7",
                 "nodes: 3 | 'drain: { node: [n1, n2], shutdown: true }' | 'mark: m' | 7",
                 "nodes: 3 | 'id: k, kill: n1, for: 9s }, { at: 11s, heal: k' | 'kill: n2' | ''",
+                "nodes: 3 | 'kill: n1, for: 9s }, { at: 1s, restart: n3' | 'kill: n2' | 9",
                 "'nodes: 9, replicas: { main.kv: [n1, n2, n3] }' | 'pause: n3, for: 5s' | 'disk_stall: n2, for: 5s'     | 8",
             })
     void when_aTimelineTakesAQuorum_then_lintNamesTheStep(

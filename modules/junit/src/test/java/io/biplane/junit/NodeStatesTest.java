@@ -1,0 +1,33 @@
+package io.biplane.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.testbed.cluster.NodeStatus;
+
+/** The table of nodes goes by their liveness records, and not by what they tell of each other. */
+class NodeStatesTest {
+    @BiplaneTest(seeds = 4)
+    void a_node_that_is_cut_off_makes_no_other_unavailable(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.isolate("n1");
+        clock.run("20s");
+
+        assertThat(cluster.nodes())
+                .extracting(NodeStatus::state)
+                .containsExactly("unavailable", "live", "live");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(5)
+    void a_node_that_stands_still_is_unavailable_beside_a_dead_one(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.kill("n4");
+        chaos.pause("n5");
+        clock.run("15s");
+
+        assertThat(cluster.node("n5").state()).isEqualTo("unavailable");
+    }
+}
