@@ -44,8 +44,8 @@ public final class SimNode {
     private final Host host;
     /** Who waits for an answer of the process: what to do for each if it ends first. */
     private final List<Runnable> unanswered = new ArrayList<>();
-    /** Who is told if the process ends itself over its disk. */
-    private final List<Runnable> toldOfDisk = new ArrayList<>();
+    /** Who is told if the process ends itself. */
+    private final List<Runnable> toldOfSelfEnd = new ArrayList<>();
     /** Who is told when the next process starts. */
     private final List<Runnable> toldOfStart = new ArrayList<>();
 
@@ -414,11 +414,16 @@ public final class SimNode {
     }
 
     /**
-     * Tells, as a control event, if the process that runs ends itself over a disk that hangs or is
-     * full; nothing if it ends otherwise, or none runs.
+     * Tells, as a control event, if the process that runs ends itself over its disk or its clock;
+     * nothing if it ends otherwise, or none runs.
      */
-    public void onEndOverDisk(Runnable gone) {
-        process.ifPresent(running -> toldOfDisk.add(gone));
+    public void onSelfEnd(Runnable gone) {
+        process.ifPresent(running -> toldOfSelfEnd.add(gone));
+    }
+
+    /** Whether the last process has ended itself over its disk, and not over its clock. */
+    public boolean hasEndedOverDisk() {
+        return selfEnd().filter(SelfEnd::isOverDisk).isPresent();
     }
 
     /**
@@ -452,10 +457,10 @@ public final class SimNode {
         process = Optional.empty();
         unanswered.forEach(gone -> sim.after(0, gone));
         unanswered.clear();
-        if (selfEnd().filter(SelfEnd::isOverDisk).isPresent()) {
-            toldOfDisk.forEach(gone -> sim.after(0, gone));
+        if (selfEnd().isPresent()) {
+            toldOfSelfEnd.forEach(gone -> sim.after(0, gone));
         }
-        toldOfDisk.clear();
+        toldOfSelfEnd.clear();
     }
 
     /** Brings a drain's news from the node's actor to a control event. */

@@ -243,14 +243,26 @@ final class LastingFaults {
         }
         // Whoever ended itself meanwhile did so over this fault, or over another that lasts.
         List<SimNode> due = selfEnded.since(ended.fault().sinceNanos()).stream()
-                .filter(node -> ended.danger() == Danger.CLOCKS || ended.endangers(node))
+                .filter(node -> ended.danger() == Danger.CLOCKS
+                        ? !node.hasEndedOverDisk()
+                        : ended.endangers(node))
                 .toList();
         String why = "fault " + stepId + " is over";
         if (ended.danger() == Danger.DISKS) {
             long endedAtNanos = world.simulation().nowNanos();
             selfEnded.bringBackLate(
-                    ended.firing().nodes(),
+                    ended.firing().nodes().stream().map(world.clusters()::node).toList(),
+                    true,
                     node -> isKeptDown(node) || hasDiskFaultSince(node, endedAtNanos),
+                    why,
+                    progress);
+        } else {
+            selfEnded.bringBackLate(
+                    world.clusters().nodes(),
+                    false,
+                    node -> selfEnded.hasClockBeyondLimit(node)
+                            || lasting.values().stream()
+                                    .anyMatch(fault -> fault.danger() == Danger.CLOCKS),
                     why,
                     progress);
         }

@@ -183,14 +183,11 @@ final class NodeVerbs {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
         Disruption disruption = disruptions.begin(firing.step(), locations(firing));
-        inTurn(locations(firing), 0, draining(options, firing, disruption), () -> {
-            disruption.onEnd(() -> disruption.nodes().stream()
-                    .filter(DisruptedNode::isKept)
-                    .map(DisruptedNode::machine)
-                    .filter(node -> node.isDraining() || isDown(node))
-                    .forEach(SimNode::restart));
-            firing.progress().complete();
-        });
+        inTurn(
+                locations(firing),
+                0,
+                draining(options, firing, disruption),
+                firing.progress()::complete);
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
@@ -205,12 +202,21 @@ final class NodeVerbs {
     /** A drain cannot be taken back half-way; none begins behind the end of its disruption. */
     private Each draining(DrainOptions options, Firing firing, Disruption disruption) {
         return (node, next) -> {
-            if (disruption.isEnded()) {
+            Location taken = node.location();
+            if (disruption.isEnded() || !node.isRunning()) {
+                disruption.passOver(taken);
                 next.run();
-            } else {
-                disruption.add(node.location());
-                drain(node, options, firing, next);
+                return;
             }
+            disruption.add(taken);
+            drain(node, options, firing, () -> {
+                // Not behind the last: that one may have nobody to give its leases to.
+                disruption.onEnd(() -> disruption
+                        .kept(taken)
+                        .filter(own -> own.isDraining() || isDown(own))
+                        .ifPresent(SimNode::restart));
+                next.run();
+            });
         };
     }
 
@@ -453,7 +459,8 @@ final class NodeVerbs {
         List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
         Predicate<DisruptedNode> isSettled = one -> one.machine().isReady()
                 || one.machine().refusal().isPresent()
-                || one.isDrainedEarly();
+                || one.isDrainedEarly()
+                || !one.isKept() && disruptions.keepsDown(one.machine());
         waiting.until(
                 () -> started.stream().allMatch(isSettled)
                         || world.simulation().nowNanos() >= deadline,

@@ -62,20 +62,23 @@ final class SelfEnded {
 
     /**
      * A process may learn late of what a fault has done: a write that found no room is answered
-     * when the disk hangs no more, or the pause is over. Who ends itself then is started again.
+     * when the disk hangs no more, or the pause is over; offsets of clocks that were measured count
+     * for a while. Who ends itself then is started again.
      *
-     * @param machines on which a fault has just ended; only the processes that run now are meant
+     * @param machines which a fault that has just ended has endangered; only the processes that run
+     *     now are meant
+     * @param isOverDisk whether ends over a disk are meant, or those over a clock
      * @param isKeptDown whether another fault would end a process again
      */
     void bringBackLate(
-            List<String> machines,
+            List<SimNode> machines,
+            boolean isOverDisk,
             Predicate<SimNode> isKeptDown,
             String why,
             VerbExecutor.Progress progress) {
-        for (String machine : machines) {
-            SimNode node = world.clusters().node(machine);
-            node.onEndOverDisk(() -> {
-                if (node.isRunning()) {
+        for (SimNode node : machines) {
+            node.onSelfEnd(() -> {
+                if (node.isRunning() || node.hasEndedOverDisk() != isOverDisk) {
                     return;
                 }
                 if (isKeptDown.test(node)) {

@@ -5,6 +5,7 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -281,7 +282,9 @@ final class Timeline {
      * written.
      */
     private static boolean hasAnEnd(TimelineStep step) {
-        return step.forNanos().isPresent() || !step.verb().facts().takesFor();
+        return step.forNanos().isPresent()
+                || !step.verb().facts().takesFor()
+                || step.verb() instanceof ProcessVerb.Stop;
     }
 
     private static StepOutcome outcome(StepState state, StepOutcome.Ending ending, String why) {

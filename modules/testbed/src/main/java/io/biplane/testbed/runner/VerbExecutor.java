@@ -6,6 +6,7 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
@@ -306,6 +307,9 @@ final class VerbExecutor {
     /** Heals everything; for the end of a run. */
     void end() {
         lasting.endAll();
+        // One that is under way would end processes behind this.
+        disruptions.endAll(step -> step.verb() instanceof ProcessVerb.Stop
+                || step.verb().effect() == VerbFacts.Effect.DRAINS_AND_ENDS);
         startAll();
     }
 
@@ -315,7 +319,7 @@ final class VerbExecutor {
      */
     void healAll() {
         lasting.endAll();
-        disruptions.endAll();
+        disruptions.endAll(step -> true);
         startAll();
     }
 

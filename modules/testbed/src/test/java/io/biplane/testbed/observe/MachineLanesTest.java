@@ -13,7 +13,7 @@ import java.util.List;
 class MachineLanesTest {
     private static final String USUAL = "500000";
 
-    private final MachineLanes machines = new MachineLanes(USUAL, (host, node) -> node.toString());
+    private final MachineLanes machines = new MachineLanes(USUAL);
 
     private void told(long at, String fault, String detail) {
         machines.change(at, "n1", new TestbedChange.FaultHappened(fault, detail));

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.step;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.ArrayList;
@@ -52,6 +53,19 @@ public final class Disruptions {
         public void add(Location node) {
             awaited.remove(node);
             nodes.add(new DisruptedNode(node));
+        }
+
+        /** The turn of a node has come, and the step does not take it. */
+        public void passOver(Location node) {
+            awaited.remove(node);
+        }
+
+        /** The machine of a node, if the step still answers for it. */
+        public Optional<SimNode> kept(Location node) {
+            return nodes.stream()
+                    .filter(taken -> taken.node().equals(node) && taken.isKept())
+                    .map(DisruptedNode::machine)
+                    .findFirst();
         }
 
         /** In the order in which they were taken. */
@@ -107,11 +121,11 @@ public final class Disruptions {
         return isInForce;
     }
 
-    /** Takes back what all steps have done, but for nodes that have left their cluster. */
-    public void endAll() {
+    /** Takes back what some steps have done, but for nodes that have left their cluster. */
+    public void endAll(Predicate<TimelineStep> isMeant) {
         open.forEach(
                 disruption -> disruption.nodes.removeIf(taken -> !taken.node().isMember()));
-        end(step -> true);
+        end(isMeant);
     }
 
     /** Whether one of some steps still has a node that no other step has had since. */
@@ -119,6 +133,17 @@ public final class Disruptions {
         return meant(isMeant).stream()
                 .flatMap(disruption -> disruption.nodes.stream())
                 .anyMatch(DisruptedNode::isKept);
+    }
+
+    /**
+     * Whether a step without {@code for} has ended the process on a machine, and still answers for
+     * it.
+     */
+    public boolean keepsDown(SimNode machine) {
+        return !machine.isRunning()
+                && meant(step -> step.forNanos().isEmpty()).stream()
+                        .anyMatch(disruption ->
+                                disruption.kept(machine.location()).isPresent());
     }
 
     private List<Disruption> meant(Predicate<TimelineStep> isMeant) {
