@@ -68,6 +68,18 @@ class HealingTest {
         assertThat(clock.now()).isLessThan(Duration.ofMinutes(1));
     }
 
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
+    void a_kill_that_had_to_wait_is_not_over_while_its_node_is_down(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault paused = chaos.pause("n1");
+        Fault killed = chaos.kill("n2");
+        paused.heal();
+        clock.await(() -> !cluster.node("n2").isRunning()).within("5s");
+
+        assertThat(killed.isOver()).isFalse();
+    }
+
     /** Neither is vacuous: the kill has met a node, and the step waits for what is left out. */
     @BiplaneTest(seeds = 1)
     @Scenario(

@@ -131,4 +131,18 @@ class DemoFlagsTest {
             assertThat(demo.get(60, TimeUnit.SECONDS)).isEqualTo(130);
         }
     }
+
+    /** No first heartbeat has landed by then. */
+    @Test
+    void nodes_are_live_from_the_first_command_on_and_help_is_a_command() {
+        Session session = new Session();
+
+        assertThat(session.run("demo", "-e", "\\demo ls", "-e", "\\?"))
+                .as(session.err())
+                .isZero();
+        assertThat(session.out())
+                .containsPattern("n1 .* live ")
+                .contains("\\fault")
+                .doesNotContain("unavailable");
+    }
 }

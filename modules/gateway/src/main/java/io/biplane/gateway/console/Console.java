@@ -73,6 +73,8 @@ public final class Console {
         Optional<ConsoleCommand> command = Optional.ofNullable(commands.get(words[0]));
         if (command.isPresent()) {
             command.get().perform(words.length < 2 ? "" : words[1], answer);
+        } else if (words[0].equals("?")) {
+            answer.last(String.join("\n", help()));
         } else {
             answer.last("there is no command \\" + words[0] + "; \\? lists them");
         }

@@ -51,7 +51,7 @@ final class RunChaos implements Chaos {
                     Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
-                ? new Drained(read)
+                ? new Drained(read, window(read).isEmpty())
                 : new Lasting(read);
     }
 
@@ -80,7 +80,7 @@ final class RunChaos implements Chaos {
         // Last, as a drain that is under way may need the others.
         leaving.stream()
                 .filter(step -> test.run().keepsNode(step.id()))
-                .forEach(step -> new Drained(step).heal());
+                .forEach(step -> new Drained(step, false).heal());
     }
 
     /** Takes back what a step does to processes, unless its nodes are on their way back. */
@@ -180,10 +180,13 @@ final class RunChaos implements Chaos {
      * A drain, with or without an end of the process; nothing but a restart takes it back. Or a
      * kill that the budget holds back.
      */
-    private record Drained(TimelineStep step) implements Fault {
+    private record Drained(TimelineStep step, boolean wasHeldBack) implements Fault {
         @Override
         public boolean isOver() {
-            return isDone(step);
+            boolean isDown = wasHeldBack
+                    && step.verb().endsAtOnce()
+                    && RunningTest.here().run().keepsNode(step.id());
+            return isDone(step) && !isDown;
         }
 
         @Override
@@ -206,7 +209,8 @@ final class RunChaos implements Chaos {
             long rounds = DrainOptions.DEFAULT.drainWait().toNanos() / STUCK_NANOS;
             // The last of several may have nobody left to give its leases to.
             for (int i = 0;
-                    i < rounds && !test.runUntil(this::isOver, STUCK_NANOS, RunClock.LOOK_NANOS);
+                    i < rounds
+                            && !test.runUntil(() -> isDone(step), STUCK_NANOS, RunClock.LOOK_NANOS);
                     i++) {
                 restartTaken(SimNode::isDrained);
             }

@@ -83,6 +83,9 @@ class WhatMayRunTest {
         // Neither another variant nor what else is left out, as by a swarm, makes it a mistake.
         String fitting = compared + "expect: { during k with faults=kill: { kv.errors: 0 } }";
         assertThat(read(timeline, fitting).scenarios(1)).hasSize(2);
+        String several =
+                "compare: { faults: [none, 'kill,isolate'] }\nexpect: { 'during k with faults=kill,isolate': { kv.errors: 0 } }";
+        assertThat(read(timeline, several).scenarios(1)).hasSize(2);
         assertThat(read(timeline, fitting + "\nomit: k").scenarios(1)).hasSize(2);
     }
 }

@@ -6,6 +6,7 @@ import io.biplane.kernel.trace.Trace;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.LivenessLearnt;
 import io.biplane.kvserver.liveness.LivenessView;
+import io.biplane.kvserver.liveness.Membership;
 import io.biplane.settings.registry.LiveSettings;
 
 import java.util.Optional;
@@ -50,13 +51,16 @@ final class ShownStates {
         return view.records().keySet();
     }
 
-    /** A node that has never been alive is unavailable, and not dead. */
+    /**
+     * A node serves before its first heartbeat has landed; until then nothing says that it is not
+     * live.
+     */
     NodeState of(NodeId node) {
-        NodeState state = settings.map(
-                        known -> view.state(node, Timestamp.of(wallNanos.getAsLong()), known))
-                .orElse(NodeState.UNAVAILABLE);
-        return state == NodeState.DEAD && view.records().get(node).expiration().isZero()
-                ? NodeState.UNAVAILABLE
-                : state;
+        return view.record(node)
+                .filter(record -> !record.expiration().isZero()
+                        || record.membership() == Membership.DECOMMISSIONED)
+                .flatMap(record -> settings)
+                .map(known -> view.state(node, Timestamp.of(wallNanos.getAsLong()), known))
+                .orElse(NodeState.LIVE);
     }
 }

@@ -255,12 +255,15 @@ public final class SimNode {
         toldOfStart.clear();
     }
 
-    /** What the clocks of most machines read. */
+    /** The median of the clocks of those that run, or of all; of two in the middle the earlier. */
     static long medianWallNanos(Collection<SimNode> nodes) {
-        return nodes.stream()
+        boolean isAnyRunning = nodes.stream().anyMatch(SimNode::isRunning);
+        long[] readings = nodes.stream()
+                .filter(node -> node.isRunning() || !isAnyRunning)
                 .mapToLong(node -> node.host().clock().wallNanos())
                 .sorted()
-                .toArray()[nodes.size() / 2];
+                .toArray();
+        return readings[(readings.length - 1) / 2];
     }
 
     /** What the clocks of those read that run. */

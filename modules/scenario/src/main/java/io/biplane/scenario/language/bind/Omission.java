@@ -105,11 +105,12 @@ final class Omission {
     /** What is left by a value of one of the two keys, if a variant's label names one. */
     private Optional<Omission> alone(String label) {
         String[] words = label.split("=", 2);
+        List<String> names = List.of(words[words.length - 1].split(" *, *"));
         if (words[0].equals(ScenarioKeys.FAULTS.name())) {
-            return Optional.of(of(all, Optional.of(List.of(words[1])), List.of()));
+            return Optional.of(of(all, Optional.of(names), List.of()));
         }
         return words[0].equals(ScenarioKeys.OMIT.name())
-                ? Optional.of(of(all, Optional.empty(), List.of(words[1])))
+                ? Optional.of(of(all, Optional.empty(), names))
                 : Optional.empty();
     }
 
