@@ -65,7 +65,8 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("node.booted", "each start has one; when: live(n3) waits for it");
         WITHOUT_A_WORD.put("node.disk_refused", "no scenario puts a disk into a wrong machine");
         WITHOUT_A_WORD.put("node.moved", "no verb puts a disk into another machine");
-        WITHOUT_A_WORD.put("node.state", "when: suspect(n3) and dead(n3) look at it");
+        WITHOUT_A_WORD.put(
+                "node.state", "when: suspect(n3) and dead(n3) go by the records themselves");
         WITHOUT_A_WORD.put("range.snapshot_delivered", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.snapshot_failed", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.transfer_refused", "its step is told as one without effect");
@@ -218,7 +219,7 @@ class StateChangesTest {
         StringBuilder page = new StringBuilder("""
                 # State changes
 
-                What a run tells of itself: a line each in `events.jsonl` and in a node's log, `event(kind)` in a scenario, and a word of `sometimes` where there is one. Kind
+                What a run tells of itself: a line each in `events.jsonl` and in a node's log (`network.log` for faults of links), `event(kind)` in a scenario, and a word of `sometimes` where there is one. Kind
                 and fields are part of the digest: what changes here changes digests, and CHANGELOG says why. This page is generated (`-Dgolden.rewrite=true`).
                 Decision: `docs/decisions/0123-state-changes-are-types.md`.
 

@@ -459,8 +459,7 @@ final class NodeVerbs {
         List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
         Predicate<DisruptedNode> isSettled = one -> one.machine().isReady()
                 || one.machine().refusal().isPresent()
-                || one.isDrainedEarly()
-                || !one.isKept() && disruptions.keepsDown(one.machine());
+                || one.isDrainedEarly();
         waiting.until(
                 () -> started.stream().allMatch(isSettled)
                         || world.simulation().nowNanos() >= deadline,

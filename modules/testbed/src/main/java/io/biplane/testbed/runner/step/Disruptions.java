@@ -135,17 +135,6 @@ public final class Disruptions {
                 .anyMatch(DisruptedNode::isKept);
     }
 
-    /**
-     * Whether a step without {@code for} has ended the process on a machine, and still answers for
-     * it.
-     */
-    public boolean keepsDown(SimNode machine) {
-        return !machine.isRunning()
-                && meant(step -> step.forNanos().isEmpty()).stream()
-                        .anyMatch(disruption ->
-                                disruption.kept(machine.location()).isPresent());
-    }
-
     private List<Disruption> meant(Predicate<TimelineStep> isMeant) {
         return open.stream().filter(disruption -> isMeant.test(disruption.step)).toList();
     }
