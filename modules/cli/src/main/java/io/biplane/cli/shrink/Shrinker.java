@@ -39,6 +39,9 @@ final class Shrinker {
     /** Ids of steps that stay whatever is tried. */
     private final List<String> fixed = new ArrayList<>();
 
+    /** Whether the failure is what a statement demands. */
+    private boolean isOfDemand;
+
     /** The smallest file so far that fails as wanted. */
     private Tree best;
 
@@ -62,6 +65,7 @@ final class Shrinker {
      */
     Tree shrink(Baseline baseline) {
         fixed.addAll(baseline.demandedOf());
+        isOfDemand = !fixed.isEmpty();
         Tree plain = baseline.plain(judge);
         begin(plain, baseline);
         Tree loaded = Cuts.until(plain, baseline.endNanos());
@@ -271,7 +275,7 @@ final class Shrinker {
         List<List<String>> removable = Cuts.details(whole).stream()
                 .filter(path -> !needed.contains(path))
                 // What a statement shows may be a setting.
-                .filter(path -> fixed.isEmpty() || !path.contains(ClusterKeys.SETTINGS.name()))
+                .filter(path -> !isOfDemand || !path.contains(ClusterKeys.SETTINGS.name()))
                 .filter(path -> judge.read(text(Overlay.without(whole, path))).isPresent())
                 .toList();
         leaveOut(removable, kept -> {
