@@ -81,6 +81,22 @@ class FuzzTest {
         assertThat(measured).contains("throughput", "operations");
     }
 
+    /** Drawn as 21078: the second reading compared counts of times that differ in length. */
+    @Test
+    void when_aBoundLooksBack_then_bothReadingsLookAtTheSameTime() throws Exception {
+        assertThat(complaints("""
+                scenario: looking back
+                horizon: 6s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, timeout: 200ms } }
+                timeline: [{ every: 2s, between: [3s, 5500ms], id: p, pause: n1, for: 1s }]
+                expect:
+                  overall: { kv.operations: < 1.5x before, kv.errors: < 2x before }
+                  before p: { kv.errors: 0 }
+                  after p: { kv.errors: 0 }
+                """)).isEmpty();
+    }
+
     /** Drawn as 469 and 18 more: between two rare operations nobody misses an answer. */
     @Test
     void when_nothingIsDueForSeconds_then_nobodyAsksWhyThereIsNoAnswer() throws Exception {

@@ -8,6 +8,7 @@ import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Measures;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
@@ -47,18 +48,20 @@ final class SummaryOracle {
 
     private final VariantResult result;
     private final Account account;
+    private final List<LoadSpec> loads;
     private final long endNanos;
     private final List<String> disagreements = new ArrayList<>();
 
-    private SummaryOracle(VariantResult result, Account account) {
+    private SummaryOracle(VariantResult result, Account account, List<LoadSpec> loads) {
+        this.loads = loads;
         this.result = result;
         this.account = account;
         this.endNanos = result.trace().endedAtNanos();
     }
 
     /** Where the summary says something else than the files; empty when they agree. */
-    static List<String> disagreements(VariantResult result, Account account) {
-        SummaryOracle oracle = new SummaryOracle(result, account);
+    static List<String> disagreements(VariantResult result, Account account, List<LoadSpec> loads) {
+        SummaryOracle oracle = new SummaryOracle(result, account, loads);
         oracle.totals("in all", result.traffic().operations(), 0, Long.MAX_VALUE);
         for (Phase phase : result.traffic().phases()) {
             oracle.totals(phase.name(), phase.operations(), phase.fromNanos(), phase.untilNanos());
@@ -224,7 +227,14 @@ final class SummaryOracle {
                 ? absolute.limit()
                 : ((Bound.TimesBefore) bound).factor();
         if (bound instanceof Bound.TimesBefore) {
-            OptionalDouble before = value(told, warmup(), firstStep());
+            OptionalDouble before = before(told);
+            if (value.orElse(0) > 0 && before.orElse(1) == 0) {
+                // More than any multiple of nothing.
+                boolean holds = holds(bound.comparison(), Double.POSITIVE_INFINITY, limit);
+                near(what, OptionalDouble.empty(), told.value());
+                expect(what, holds ? Outcome.HELD : Outcome.BROKEN, told.outcome());
+                return;
+            }
             value = value.isPresent() && before.isPresent() && before.getAsDouble() > 0
                     ? OptionalDouble.of(value.getAsDouble() / before.getAsDouble())
                     : OptionalDouble.empty();
@@ -260,6 +270,25 @@ final class SummaryOracle {
         }
     }
 
+    /** The metric before the first step, from when its load began; a count as of as long a time. */
+    private OptionalDouble before(ThresholdResult told) {
+        Metric metric = told.threshold().metric();
+        long from = loads.stream()
+                .filter(load ->
+                        metric instanceof Metric.OfLoad own && own.load().equals(load.name()))
+                .mapToLong(load -> load.arrivals().fromNanos())
+                .reduce(warmup(), Math::max);
+        if (from >= firstStep()) {
+            return OptionalDouble.empty();
+        }
+        double times = metric.unit() == Metric.Unit.COUNT
+                ? (double) (told.untilNanos() - told.fromNanos()) / (firstStep() - from)
+                : 1;
+        return value(told, from, firstStep()).stream()
+                .map(value -> value * times)
+                .findFirst();
+    }
+
     private static boolean holds(Bound.Comparison comparison, double value, double limit) {
         return switch (comparison) {
             case LESS -> value < limit;
@@ -281,6 +310,17 @@ final class SummaryOracle {
     private void window(ThresholdResult told, String what) {
         Scope.Window scope = told.threshold().scope().window();
         List<FaultWindow> steps = steps(scope);
+        // Of several firings the first bounds 'before', and the one that ends last 'after'.
+        if (scope instanceof Scope.Before) {
+            steps = steps.stream().min(Comparator.comparingLong(FaultWindow::fromNanos)).stream()
+                    .toList();
+        } else if (scope instanceof Scope.After) {
+            steps =
+                    steps.stream()
+                            .max(Comparator.comparingLong(step -> step.endNanos(endNanos)))
+                            .stream()
+                            .toList();
+        }
         // The first step cuts the phase short: it says when the warm-up was over at the earliest.
         boolean isWarmupCut = scope instanceof Scope.Before && warmup() == firstStep();
         if (told.untilNanos() == 0) {

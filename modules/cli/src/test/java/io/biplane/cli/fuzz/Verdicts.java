@@ -1,6 +1,7 @@
 package io.biplane.cli.fuzz;
 
 import io.biplane.cli.Session;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ThresholdResult;
@@ -58,10 +59,15 @@ final class Verdicts {
         for (VariantResult variant : results.get(0).variants()) {
             // The folder of the only variant is that of the run.
             Path own = run.resolve(variant.variant().fileName());
+            Scenario scenario = results.get(0).header().scenarios().stream()
+                    .filter(one -> one.variant().equals(variant.variant()))
+                    .findFirst()
+                    .orElseThrow();
             variant.findings().thresholds().forEach(judged);
             complaints.addAll(missing(own, OF_A_VARIANT));
             if (complaints.isEmpty()) {
-                complaints.addAll(SummaryOracle.disagreements(variant, Account.in(own)));
+                complaints.addAll(
+                        SummaryOracle.disagreements(variant, Account.in(own), scenario.loads()));
                 complaints.addAll(unexplained(variant));
             }
         }
