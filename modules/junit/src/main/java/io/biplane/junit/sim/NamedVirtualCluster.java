@@ -13,11 +13,7 @@ record NamedVirtualCluster(String name) implements VirtualCluster {
 
     @Override
     public String version() {
-        return RunningTest.here()
-                .run()
-                .clusters()
-                .of(name)
-                .activeVersion(RunSql.address(name))
-                .toString();
+        var clusters = RunningTest.here().run().clusters();
+        return clusters.of(name).activeVersion(clusters.addressOf(name)).toString();
     }
 }

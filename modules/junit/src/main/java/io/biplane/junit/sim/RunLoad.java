@@ -45,16 +45,19 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
     }
 
     /** Of nothing all times are zero. A test may ask too early, as long as it asks later, too. */
-    private Samples judged() {
-        Samples all = withWaiting();
-        OperationTotal total = all.total("", window());
+    private void claim(boolean wasAnyDue) {
         RunningTest.here()
                 .claims()
                 .add(
-                        "an operation of " + all.load()
+                        "an operation of " + samples().load()
                                 + " was due in the time that the test asks about",
-                        total.ok() + total.errors() > 0);
-        return all;
+                        wasAnyDue);
+    }
+
+    private OperationTotal claimed(Samples all) {
+        OperationTotal total = all.total("", window());
+        claim(total.ok() + total.errors() > 0);
+        return total;
     }
 
     private OperationTotal total() {
@@ -62,21 +65,21 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
     }
 
     private LatencySummary latency() {
-        return judged().total("", window()).response();
+        return claimed(withWaiting()).response();
     }
 
     @Override
     public long acknowledged() {
         long ok = total().ok();
         if (ok > 0) {
-            judged();
+            claim(true);
         }
         return ok;
     }
 
     @Override
     public long errors() {
-        judged();
+        claimed(withWaiting());
         return total().errors();
     }
 
@@ -92,7 +95,9 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
 
     @Override
     public Duration unavailable() {
-        return Duration.ofNanos(judged().longestGap("", window()).nanos());
+        Samples all = withWaiting();
+        claimed(all);
+        return Duration.ofNanos(all.longestGap("", window()).nanos());
     }
 
     @Override

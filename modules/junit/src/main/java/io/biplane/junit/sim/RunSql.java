@@ -8,7 +8,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.Comparator;
@@ -106,7 +105,7 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult run(String sql, Request request) {
         RunningTest test = RunningTest.here();
         SimCluster cluster = test.run().clusters().of(virtualCluster);
-        String address = address(virtualCluster);
+        String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
         if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
@@ -118,17 +117,6 @@ record RunSql(String virtualCluster) implements Sql {
             throw new AssertionError(node.name() + " has not answered within 30s: '" + sql + "'");
         }
         return answer.get();
-    }
-
-    /**
-     * What a virtual cluster is called within its cluster; one that is not virtualized has one
-     * alone.
-     */
-    static String address(String virtualCluster) {
-        SimClusters clusters = RunningTest.here().run().clusters();
-        return clusters.of(virtualCluster).config().virtualized()
-                ? clusters.within(virtualCluster)
-                : "system";
     }
 
     /** The first of those that reach most others; one that drains only if there is no other. */

@@ -350,6 +350,19 @@ public abstract class Kind {
             return bytes;
         }
 
+        /**
+         * {@link #fromBinary} where the ends of the range are PostgreSQL's infinities, which no
+         * value here is (22008).
+         */
+        protected final Object finiteFromBinary(byte[] bytes) {
+            long value = (Long) fromBinary(bytes);
+            long least = Long.MIN_VALUE >> Byte.SIZE * (Long.BYTES - length);
+            if (value == least || value == ~least) {
+                throw DataErrors.fieldOutOfRange("infinity");
+            }
+            return value;
+        }
+
         @Override
         public Object fromBinary(byte[] bytes) {
             if (bytes.length != length) {

@@ -1,6 +1,5 @@
 package io.biplane.sql.types;
 
-import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.types.style.TextStyle;
 
 import java.util.List;
@@ -76,13 +75,8 @@ final class TimestampKind extends Kind.OfLong {
                         this, TIMESTAMPTZ, Conversion.Context.IMPLICIT, value -> value));
     }
 
-    /** The ends of the range are PostgreSQL's infinities, which no timestamp here is. */
     @Override
     public Object fromParameter(byte[] bytes) {
-        Long micros = (Long) fromBinary(bytes);
-        if (micros == Long.MAX_VALUE || micros == Long.MIN_VALUE) {
-            throw DataErrors.fieldOutOfRange("infinity");
-        }
-        return micros;
+        return finiteFromBinary(bytes);
     }
 }

@@ -201,7 +201,7 @@ public final class Loads {
      */
     public void setUp(String load) {
         LoadConfig config = loads.get(load).config();
-        String address = addressOf(config);
+        String address = clusters.addressOf(config.virtualCluster());
         Statements statements = new Statements(clusterOf(config));
         config.workload().schema().forEach(sql -> statements.must(address, sql));
         for (ClientOperation operation : config.workload().initialRows()) {
@@ -212,16 +212,6 @@ public final class Loads {
                                 + "' of initialRows has more than one statement; make an operation of each");
             }
         }
-    }
-
-    /**
-     * Where a load's statements go: its virtual cluster, or {@code system} when nothing is
-     * virtualized.
-     */
-    private String addressOf(LoadConfig load) {
-        return clusterOf(load).config().virtualized()
-                ? clusters.within(load.virtualCluster())
-                : "system";
     }
 
     private SimCluster clusterOf(LoadConfig load) {
@@ -251,7 +241,12 @@ public final class Loads {
                     continue;
                 }
                 ClientConfig config = new ClientConfig(
-                        told, addressOf(told), i, greetings, balancerOf(cluster), zeroNanos);
+                        told,
+                        clusters.addressOf(told.virtualCluster()),
+                        i,
+                        greetings,
+                        balancerOf(cluster),
+                        zeroNanos);
                 load.add(context.spawn(
                         SqlClient.create(services, config, recorder), "client-" + (i + 1)));
             }
@@ -361,8 +356,8 @@ public final class Loads {
     /** Returns whether rows came. */
     private boolean read(LoadConfig load, long process, ClientOperation operation) {
         append(load, process, operation, HistoryEvent.Type.INVOKE, operation.invoked(), "");
-        StatementResult result =
-                new Statements(clusterOf(load)).run(addressOf(load), inlined(operation.first()));
+        StatementResult result = new Statements(clusterOf(load))
+                .run(clusters.addressOf(load.virtualCluster()), inlined(operation.first()));
         if (result.isSuccess()) {
             Object value = observed(operation, result)
                     .orElseThrow(() -> new IllegalArgumentException(

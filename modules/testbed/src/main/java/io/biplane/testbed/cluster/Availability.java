@@ -85,11 +85,9 @@ public final class Availability {
     public static Map<String, NodeState> shown(SimClusters clusters) {
         Map<String, NodeState> states = new TreeMap<>();
         for (SimCluster cluster : clusters.all()) {
+            String host = cluster.machines().get(0).name();
             for (NodeId node : cluster.shown().nodes()) {
-                String name = cluster.nodeOf(node)
-                        .map(SimNode::name)
-                        .orElseGet(() -> formerName(cluster.fullName(node.toString())));
-                states.put(name, cluster.shown().of(node));
+                states.put(clusters.machineOf(host, node), cluster.shown().of(node));
             }
         }
         return states;

@@ -89,6 +89,14 @@ public final class SimClusters {
     }
 
     /**
+     * What a virtual cluster is called at the gateways of its cluster: {@code system} where nothing
+     * is virtualized.
+     */
+    public String addressOf(String virtualCluster) {
+        return of(virtualCluster).config().virtualized() ? within(virtualCluster) : "system";
+    }
+
+    /**
      * What something is called that lies in the cluster of a machine: beside {@code east.n1},
      * {@code r7} is {@code east.r7}; where there is one cluster all names stay as they are.
      */

@@ -257,12 +257,13 @@ public final class SimNode {
 
     /** The median of the clocks of those that run, or of all; of two in the middle the earlier. */
     static long medianWallNanos(Collection<SimNode> nodes) {
-        boolean isAnyRunning = nodes.stream().anyMatch(SimNode::isRunning);
-        long[] readings = nodes.stream()
-                .filter(node -> node.isRunning() || !isAnyRunning)
-                .mapToLong(node -> node.host().clock().wallNanos())
-                .sorted()
-                .toArray();
+        long[] readings = wallNanosOfRunning(nodes);
+        if (readings.length == 0) {
+            readings = nodes.stream()
+                    .mapToLong(node -> node.host().clock().wallNanos())
+                    .toArray();
+        }
+        Arrays.sort(readings);
         return readings[(readings.length - 1) / 2];
     }
 

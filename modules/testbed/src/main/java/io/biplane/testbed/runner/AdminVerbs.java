@@ -260,7 +260,7 @@ final class AdminVerbs {
         Optional<?> asked = world.clusters()
                 .of(virtualCluster)
                 .runSql(
-                        world.addressOf(virtualCluster),
+                        world.clusters().addressOf(virtualCluster),
                         statement,
                         result -> result.error()
                                 .filter(error -> isLost(error, firing))

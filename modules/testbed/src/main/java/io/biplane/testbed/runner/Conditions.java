@@ -28,7 +28,7 @@ final class Conditions {
         }
         if (condition instanceof Condition.Finalized finalized) {
             SimCluster cluster = world.clusters().of(finalized.virtualCluster());
-            String name = world.addressOf(finalized.virtualCluster());
+            String name = world.clusters().addressOf(finalized.virtualCluster());
             return finalized
                     .version()
                     .map(version -> cluster.activeVersion(name).isAtLeast(version))

@@ -116,7 +116,7 @@ final class NodeVerbs {
     }
 
     void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
-        String name = world.addressOf(crash.virtualCluster());
+        String name = world.clusters().addressOf(crash.virtualCluster());
         List<SimNode> running =
                 nodes(firing).stream().filter(SimNode::isRunning).toList();
         if (!running.isEmpty() && running.stream().noneMatch(node -> node.hasSqlServer(name))) {
@@ -130,7 +130,7 @@ final class NodeVerbs {
     }
 
     void abandonTransaction(ProcessVerb.AbandonTransaction verb, Firing firing) {
-        String name = world.addressOf(verb.virtualCluster());
+        String name = world.clusters().addressOf(verb.virtualCluster());
         firing.progress().awaits(StepOutcome.Ending.NO_EFFECT, "the statement was not answered");
         inTurn(
                 locations(firing),

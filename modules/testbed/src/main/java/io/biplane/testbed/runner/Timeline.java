@@ -279,7 +279,7 @@ final class Timeline {
 
     /**
      * Whether the step ends by itself. A fault without {@code for} lasts as long as the run, as
-     * written.
+     * written; a stop is over with its drains.
      */
     private static boolean hasAnEnd(TimelineStep step) {
         return step.forNanos().isPresent()

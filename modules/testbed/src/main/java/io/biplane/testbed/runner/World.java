@@ -223,19 +223,12 @@ final class World {
         return settings.checkCount();
     }
 
-    /** What a virtual cluster of the file is called at the gateways of its cluster. */
-    String addressOf(String virtualCluster) {
-        return clusters.of(virtualCluster).config().virtualized()
-                ? clusters.within(virtualCluster)
-                : "system";
-    }
-
     /** What the clients of each load ask the load balancer for, by load. */
     TreeMap<String, String> addresses() {
         TreeMap<String, String> addresses = new TreeMap<>();
         for (LoadSpec load : scenario.loads()) {
             SimCluster cluster = clusters.of(load.virtualCluster());
-            addresses.put(load.name(), cluster.fullName(addressOf(load.virtualCluster())));
+            addresses.put(load.name(), cluster.fullName(clusters.addressOf(load.virtualCluster())));
         }
         return addresses;
     }

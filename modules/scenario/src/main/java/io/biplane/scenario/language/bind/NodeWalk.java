@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  * node, nothing is said about that node any more.
  *
  * <pre>
- *            kill, power_off, stop          restart
+ *            kill, power_off                restart
  *     UP  ---------------------------> DOWN ---------> UP
  *     UP  --drain--> DRAINED --restart--> UP      UP --pause--> PAUSED --resume--> UP
+ *     UP  --stop--> STOPPING, which is as DOWN but that a kill or a pause may still meet it
  * </pre>
  */
 final class NodeWalk {

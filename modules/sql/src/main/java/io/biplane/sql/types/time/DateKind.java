@@ -117,13 +117,8 @@ public final class DateKind extends Kind.OfLong {
                 OperatorSignature.infix("-", this, this, INT8, (a, b) -> (Long) a - (Long) b));
     }
 
-    /** The ends of the range are PostgreSQL's infinities, which no date here is. */
     @Override
     public Object fromParameter(byte[] bytes) {
-        Long days = (Long) fromBinary(bytes);
-        if (days == Integer.MAX_VALUE || days == Integer.MIN_VALUE) {
-            throw DataErrors.fieldOutOfRange("infinity");
-        }
-        return days;
+        return finiteFromBinary(bytes);
     }
 }

@@ -36,7 +36,10 @@ public interface DrivenRun {
     /** Whether a step, by its id, still keeps a node down or drained: a heal would start that. */
     boolean keepsNode(String step);
 
-    /** Whether a step, by its id, has left anything that a heal would end: a fault, or that. */
+    /**
+     * Whether a step, by its id, has left anything that a heal would end: a fault, or a node that
+     * it {@link #keepsNode keeps}.
+     */
     boolean isInForce(String step);
 
     /** The nodes that are meant now, by name; empty when nobody has a role that is named. */
