@@ -146,6 +146,11 @@ class RunTest {
         Session again = session();
         assertThat(again.run("check", run.toString())).as(again.out()).isEqualTo(1);
         assertThat(again.out()).contains("FAIL linearizable(kv)");
+
+        Files.writeString(history, text.substring(text.indexOf('\n') + 1));
+        Session cut = session();
+        assertThat(cut.run("check", run.toString())).as(cut.err()).isEqualTo(4);
+        assertThat(cut.err()).contains("without having invoked it");
     }
 
     @Test

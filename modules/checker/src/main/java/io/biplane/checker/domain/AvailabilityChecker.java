@@ -1,5 +1,6 @@
 package io.biplane.checker.domain;
 
+import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.verdict.Verdict;
 
@@ -9,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * How long clients waited with nothing acknowledged. A client waits from when it asks until the
  * next acknowledgement, however often it asks again meanwhile; a client that asks for nothing does
- * not wait. Who never gets an answer waits until the history's last moment.
+ * not wait. An operation that never returns is waited for until the history's last moment.
  */
 public final class AvailabilityChecker {
     private AvailabilityChecker() {}
@@ -44,27 +47,73 @@ public final class AvailabilityChecker {
      * Checks that no client's longest wait exceeds a bound.
      *
      * @param clientOf a process's client: processes change when an operation's outcome is unknown;
-     *     without such knowledge pass {@code Operation::process}, or a constant for all clients
+     *     without such knowledge see {@link #checkProcesses}, or pass a constant for all clients
      *     together
      * @param gapNanosMax the bound
      */
     public static Verdict check(
             List<Operation> operations, Function<Operation, Object> clientOf, long gapNanosMax) {
+        return check(operations, clientOf, gapNanosMax, last -> Long.MIN_VALUE);
+    }
+
+    /**
+     * The same where nobody knows which processes are one client's. A process that ends with an
+     * unknown outcome is followed by one of those that begin later, so its wait lasts at least
+     * until the first of them is served.
+     */
+    public static Verdict checkProcesses(List<Operation> operations, long gapNanosMax) {
+        Map<Long, Long> begins = new LinkedHashMap<>();
+        // By where a process begins; then of all that begin there or later.
+        TreeMap<Long, Long> served = new TreeMap<>();
+        TreeMap<Long, Long> last = new TreeMap<>();
+        for (Operation operation : operations) {
+            Operation.Span span = operation.span();
+            long begin = begins.computeIfAbsent(operation.process(), first -> span.invokeIndex());
+            served.merge(
+                    begin, operation.isOk() ? span.returnedAtNanos() : Long.MAX_VALUE, Math::min);
+            last.merge(begin, lastNanosOf(operation), Math::max);
+        }
+        TreeMap<Long, Long> until = new TreeMap<>();
+        long servedNanos = Long.MAX_VALUE;
+        long lastNanos = Long.MIN_VALUE;
+        for (long begin : served.descendingKeySet()) {
+            servedNanos = Math.min(servedNanos, served.get(begin));
+            lastNanos = Math.max(lastNanos, last.get(begin));
+            until.put(begin, Math.min(servedNanos, lastNanos));
+        }
+        return check(operations, Operation::process, gapNanosMax, ended -> {
+            Map.Entry<Long, Long> later = until.higherEntry(ended.span().invokeIndex());
+            return ended.outcome() == EventType.INFO && later != null
+                    ? later.getValue()
+                    : Long.MIN_VALUE;
+        });
+    }
+
+    private static long lastNanosOf(Operation operation) {
+        Operation.Span span = operation.span();
+        return span.returnedAtNanos() == Operation.Span.NEVER
+                ? span.invokedAtNanos()
+                : span.returnedAtNanos();
+    }
+
+    /** @param goesOnUntil when the wait ends of a client whose last operation this is, at least */
+    private static Verdict check(
+            List<Operation> operations,
+            Function<Operation, Object> clientOf,
+            long gapNanosMax,
+            ToLongFunction<Operation> goesOnUntil) {
         Report report = new Report("availability");
         Map<Object, List<Operation>> clients = new LinkedHashMap<>();
         long lastNanos = Long.MIN_VALUE;
         for (Operation operation : operations) {
             clients.computeIfAbsent(clientOf.apply(operation), client -> new ArrayList<>())
                     .add(operation);
-            lastNanos = Math.max(lastNanos, operation.span().invokedAtNanos());
-            if (operation.span().returnedAtNanos() != Operation.Span.NEVER) {
-                lastNanos = Math.max(lastNanos, operation.span().returnedAtNanos());
-            }
+            lastNanos = Math.max(lastNanos, lastNanosOf(operation));
         }
         long longestNanos = 0;
         for (Map.Entry<Object, List<Operation>> client : clients.entrySet()) {
             report.judged();
-            Optional<Wait> longest = longest(client.getValue(), lastNanos);
+            Optional<Wait> longest = longest(client.getValue(), lastNanos, goesOnUntil);
             longestNanos = Math.max(longestNanos, longest.map(Wait::nanos).orElse(0L));
             longest.filter(wait -> wait.nanos() > gapNanosMax)
                     .ifPresent(wait -> report.broken(
@@ -77,16 +126,25 @@ public final class AvailabilityChecker {
                                     + wait.first.describe(),
                             List.of(wait.first)));
         }
+        if (!operations.isEmpty() && operations.stream().noneMatch(Operation::isOk)) {
+            report.undecided("nothing was acknowledged, in a history that is too short for more");
+        }
         report.fact("longest_gap_nanos", longestNanos);
         return report.verdict("clients");
     }
 
-    private static Optional<Wait> longest(List<Operation> operations, long lastNanos) {
+    private static Optional<Wait> longest(
+            List<Operation> operations, long lastNanos, ToLongFunction<Operation> goesOnUntil) {
         List<Moment> moments = new ArrayList<>(2 * operations.size());
         for (Operation operation : operations) {
             long end = operation.span().returnedAtNanos();
             moments.add(new Moment(operation.span().invokedAtNanos(), operation, false));
             moments.add(new Moment(end == Operation.Span.NEVER ? lastNanos : end, operation, true));
+        }
+        Operation last = operations.get(operations.size() - 1);
+        long untilNanos = goesOnUntil.applyAsLong(last);
+        if (untilNanos > last.span().invokedAtNanos()) {
+            moments.add(new Moment(untilNanos, last, true));
         }
         // A beginning before an end at the same time: an operation may take no time.
         moments.sort(Comparator.comparingLong(Moment::atNanos).thenComparing(Moment::isEnd));

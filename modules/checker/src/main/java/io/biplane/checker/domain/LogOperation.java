@@ -39,7 +39,12 @@ record LogOperation(
 
     /** Whether it asks for messages, whatever came. */
     boolean isPolling() {
-        return !operation.f().equals("send") && !assigns;
+        return operation.f().equals("poll")
+                || !assigns
+                        && operation.input() instanceof List<?> steps
+                        && steps.stream()
+                                .anyMatch(step -> step instanceof List<?> words
+                                        && words.indexOf("poll") == 0);
     }
 
     /** Reads an operation; empty if it has nothing to do with logs. */

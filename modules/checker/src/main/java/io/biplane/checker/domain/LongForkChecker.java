@@ -10,18 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * No two readers see independent writes in different orders (parallel snapshot isolation's
  * anomaly). Each key is written once; {@code read} gives a list of {@code [key, value or null]}. Of
- * two reads of the same keys, one must have seen all that the other saw. Source: Jepsen's workload
- * of that name.
+ * the keys that two reads have in common, one must have seen all that the other saw. Source:
+ * Jepsen's workload of that name.
  */
 public final class LongForkChecker {
     private LongForkChecker() {}
 
     /** What a read of a group of keys saw: the keys that were there. */
-    private record View(Operation read, Set<Object> there) {}
+    private record View(Operation read, Set<Object> there) {
+        View of(Set<Object> keys) {
+            Set<Object> among = new LinkedHashSet<>(there);
+            among.retainAll(keys);
+            return new View(read, among);
+        }
+    }
 
     /** Checks all ok reads, group by group of keys. */
     public static Verdict check(List<Operation> operations) {
@@ -54,7 +61,32 @@ public final class LongForkChecker {
             groups.computeIfAbsent(keys, name -> new ArrayList<>()).add(new View(operation, there));
         }
         groups.forEach((keys, views) -> judge(keys, views, report));
+        judgeOverlaps(groups, report);
         return report.verdict("reads");
+    }
+
+    /** Groups that share keys are held against each other on those, until a fork is found. */
+    private static void judgeOverlaps(Map<Set<Object>, List<View>> groups, Report report) {
+        Map<Object, List<Set<Object>>> earlier = new LinkedHashMap<>();
+        for (Set<Object> keys : groups.keySet()) {
+            Map<Set<Object>, Set<Object>> shared = new LinkedHashMap<>();
+            for (Object key : keys) {
+                List<Set<Object>> others = earlier.computeIfAbsent(key, first -> new ArrayList<>());
+                others.forEach(
+                        other -> shared.computeIfAbsent(other, first -> new LinkedHashSet<>())
+                                .add(key));
+                others.add(keys);
+            }
+            shared.forEach((other, common) -> {
+                if (common.size() > 1 && !report.isBroken()) {
+                    List<View> both = Stream.concat(
+                                    groups.get(other).stream(), groups.get(keys).stream())
+                            .map(view -> view.of(common))
+                            .toList();
+                    judge(common, both, report);
+                }
+            });
+        }
     }
 
     /**

@@ -33,6 +33,10 @@ final class Report {
         judged++;
     }
 
+    boolean isBroken() {
+        return broken > 0;
+    }
+
     void fact(String name, Object value) {
         facts.put(name, value);
     }

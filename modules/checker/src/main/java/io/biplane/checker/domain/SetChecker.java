@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A set that only grows: {@code add e}, and {@code read} gives all elements. An element is known
@@ -21,8 +22,9 @@ import java.util.Set;
  * before an add of it began, or if nobody added it, and stands in a read once.
  *
  * <p>An element stays if the last read to begin shows it. If no acknowledged one is known to stay,
- * nothing was lost only because nobody looked: the answer is unknown. Source: Jepsen's checker
- * {@code set-full}, for lost, stale and stable.
+ * nothing was lost only because nobody looked: the answer is unknown. So it is if that read lacks a
+ * known one, and a slower read shows it. Source: Jepsen's checker {@code set-full}, for lost, stale
+ * and stable.
  */
 public final class SetChecker {
     /** Elements that are named in a sentence. */
@@ -157,8 +159,9 @@ public final class SetChecker {
         known.sort(Comparator.comparingLong(
                 element -> element.getValue().witness.orElseThrow().span().returnIndex()));
         report.fact("elements_known", (long) known.size());
-        long lastRead =
-                reads.isEmpty() ? -1 : reads.get(reads.size() - 1).span().invokeIndex();
+        TreeMap<Long, Operation> byBegin = new TreeMap<>();
+        reads.forEach(read -> byBegin.put(read.span().invokeIndex(), read));
+        long lastRead = reads.isEmpty() ? -1 : byBegin.lastKey();
         List<Map.Entry<Object, Element>> expected = new ArrayList<>();
         int next = 0;
         long stale = 0;
@@ -177,7 +180,14 @@ public final class SetChecker {
                     boolean isStale = element.getValue().lastSeen > lastRead;
                     stale += isStale ? 1 : 0;
                     if (!isStale || !toleratesStale) {
-                        missing(element, read, isStale, report);
+                        // Of a loss, the first read that no later one has made good.
+                        long since = Math.max(
+                                element.getValue().lastSeen, read.span().invokeIndex());
+                        missing(
+                                element,
+                                isStale ? read : byBegin.ceilingEntry(since).getValue(),
+                                isStale,
+                                report);
                     }
                 }
             }
@@ -226,6 +236,10 @@ public final class SetChecker {
         for (Map.Entry<Object, Element> element : elements.entrySet()) {
             Optional<Operation> add = element.getValue().acknowledged;
             stays |= add.isPresent() && shown.contains(element.getKey());
+            if (isKnownBefore(element.getValue(), last) && !shown.contains(element.getKey())) {
+                report.undecided("the last read to begin, " + last.describe() + ", lacks "
+                        + element.getKey() + "; only one that ran beside it shows that");
+            }
             boolean isLate = add.isPresent() && !add.get().isBefore(last);
             if (isLate && element.getValue().lastSeen < 0) {
                 unread.add(element.getKey());

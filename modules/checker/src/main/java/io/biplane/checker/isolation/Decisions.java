@@ -131,6 +131,10 @@ final class Decisions {
         int nodes = inference.addEdges(builder, level.reads(), transactions.size());
         if (level.order() == Edges.REALTIME) {
             nodes = Orders.addRealTime(builder, happened, nodes);
+            // Clocks that may differ blur real time, not the order of a session.
+            if (!Orders.areSessionsInRealTime(happened)) {
+                nodes = Orders.addSessions(builder, happened, id -> true, nodes);
+            }
         } else if (level.order() == Edges.SESSION) {
             nodes = Orders.addSessions(builder, happened, id -> true, nodes);
         }

@@ -284,12 +284,13 @@ public final class Checkers {
     }
 
     private static Verdict availability(List<Operation> operations, Settings settings) {
-        Function<Operation, Object> clientOf = settings.clients().isEmpty()
-                ? Operation::process
-                : operation ->
-                        Math.floorMod(operation.process(), settings.clients().get());
-        return AvailabilityChecker.check(
-                operations, clientOf, settings.longestGapNanos().orElse(Long.MAX_VALUE));
+        long gapNanosMax = settings.longestGapNanos().orElse(Long.MAX_VALUE);
+        return settings.clients()
+                .map(count -> AvailabilityChecker.check(
+                        operations,
+                        operation -> Math.floorMod(operation.process(), count),
+                        gapNanosMax))
+                .orElseGet(() -> AvailabilityChecker.checkProcesses(operations, gapNanosMax));
     }
 
     private static Checker plain(

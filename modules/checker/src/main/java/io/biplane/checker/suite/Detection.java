@@ -35,13 +35,13 @@ public final class Detection {
             return registers(operations);
         }
         if (isAmong(names, "add", "read") && names.contains("add")) {
-            return added(operations);
+            return added(operations).flatMap(name -> ofWholeReads(name, operations));
         }
         if (names.contains("transfer") && isAmong(names, "transfer", "read", "balance")) {
-            return Optional.of("bank");
+            return ofWholeReads("bank", operations);
         }
         if (isAmong(names, "read", "balance") && areObjects(operations)) {
-            return Optional.of("bank");
+            return ofWholeReads("bank", operations);
         }
         boolean isLog = names.contains("send") || names.contains("poll");
         if (isLog && isAmong(names, "send", "poll", "txn", "assign", "subscribe", "crash")) {
@@ -64,6 +64,14 @@ public final class Detection {
             }
         }
         return Optional.empty();
+    }
+
+    /** A checker that takes each read for one of everything; none if a read says what it wants. */
+    private static Optional<String> ofWholeReads(String name, List<Operation> operations) {
+        boolean isPartial = operations.stream()
+                .filter(read -> read.f().equals("read") || read.f().equals("balance"))
+                .anyMatch(read -> read.input() instanceof List<?> wanted && !wanted.isEmpty());
+        return isPartial ? Optional.empty() : Optional.of(name);
     }
 
     /** Whether each answer names what it has, as only balances do. */

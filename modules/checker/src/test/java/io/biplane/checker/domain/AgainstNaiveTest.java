@@ -114,6 +114,10 @@ class AgainstNaiveTest {
                             .as(() -> text(operations, verdict))
                             .isEqualTo(
                                     Naive.hasStayed(operations)
+                                                    && Naive.set(operations, false).stream()
+                                                            .noneMatch(
+                                                                    stale -> Naive.isMissedAtLast(
+                                                                            operations, stale))
                                             ? Validity.VALID
                                             : Validity.UNKNOWN);
                 }
@@ -241,7 +245,11 @@ class AgainstNaiveTest {
             assertThat(verdict.facts())
                     .as(() -> text(operations, verdict))
                     .containsEntry("longest_gap_nanos", longest);
-            valid += expect(verdict, longest > 2500 ? 1 : 0, operations);
+            if (longest <= 2500 && operations.stream().noneMatch(Operation::isOk)) {
+                assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
+            } else {
+                valid += expect(verdict, longest > 2500 ? 1 : 0, operations);
+            }
         }
         checkMix(valid, histories);
     }

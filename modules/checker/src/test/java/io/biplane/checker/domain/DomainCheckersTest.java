@@ -242,6 +242,7 @@ class DomainCheckersTest {
                 "0 read 0 [[1,1],[2,null]] 0 1 ok / 1 read 0 [[2,1],[1,null]] 0 1 ok | long-fork",
                 "0 read 0 [[1,1],[2,null]] 0 1 ok / 1 read 0 [[3,1],[1,null]] 0 1 ok | ",
                 "0 read 0 [[\"r\",1,1],[\"r\",2,null]] 0 1 ok / 1 read 0 [[\"r\",2,1],[\"r\",1,null]] 0 1 ok | long-fork",
+                "0 read 0 [[1,1],[2,null]] 0 1 ok / 1 read 0 [[2,1],[1,null],[3,null]] 0 1 ok | long-fork",
                 "0 read 0 [[1,1],[2,1]] 0 1 ok / 1 read 0 [[1,2],[2,1]] 0 1 ok       | unknown",
                 "0 read 0 [[1,1],[1,1]] 0 1 ok                                       | unknown",
             })
@@ -279,6 +280,35 @@ class DomainCheckersTest {
         expect(
                 AvailabilityChecker.check(operations, Operation::process, gapMillis * 1_000_000),
                 kind);
+    }
+
+    /** After an unknown outcome a client goes on as another process. */
+    @ParameterizedTest
+    @CsvSource({
+        "0 x 0 0 0 4 info / 1 x 0 0 5 9 info / 2 x 0 0 10 14 info,                  unavailable",
+        "9 x 0 0 0 1 ok / 0 x 0 0 2 6 info / 1 x 0 0 7 13 ok / 9 x 0 0 8 9 ok,      unavailable",
+        "0 x 0 0 0 6 info / 1 x 0 0 7 9 ok / 2 x 0 0 8 14 info,                     ''",
+        "9 x 0 0 0 1 ok / 0 x 0 0 2 6 info / 9 x 0 0 30 31 ok,                      ''",
+        "0 x 0 0 0 6 fail / 1 x 0 0 30 31 ok,                                       ''",
+        "0 x 0 0 0 6 info,                                                          unknown",
+    })
+    void a_wait_outlasts_its_process(String rows, String kind) throws Exception {
+        expect(AvailabilityChecker.checkProcesses(operations(rows), 10_000_000), kind);
+    }
+
+    @Test
+    void a_slow_read_does_not_show_that_an_element_has_stayed() throws Exception {
+        String rows =
+                "0 add 1 1 0 1 ok / 0 add 2 2 2 3 ok / 1 read null [1,2] 4 9 ok / 2 read null [1] 5 6 ok";
+        expect(SetChecker.check(operations(rows), true), "unknown");
+    }
+
+    @Test
+    void a_loss_is_shown_by_a_read_that_none_made_good() throws Exception {
+        List<Operation> operations = operations(
+                "0 add 2 2 0 1 ok / 1 read null [] 2 3 ok / 1 read null [2] 4 5 ok / 1 read null [] 6 7 ok");
+        assertThat(SetChecker.check(operations, true).anomalies().get(0).operations())
+                .containsExactly(operations.get(0), operations.get(3));
     }
 
     @Test

@@ -84,6 +84,10 @@ class KafkaCheckerTest {
                         + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[4,2],[5,1]]}]] 4 5 ok | nonmonotonic-send",
                 "0 send [[\"send\",7,1],[\"send\",7,2]] [[\"send\",7,[1,1]],[\"send\",7,[0,2]]] 0 1 ok"
                         + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,2],[1,1]]}]] 4 5 ok | int-nonmonotonic-send",
+                // What fails and does not poll leaves a process where it was.
+                SENT + "1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[1,\"b\"]]}]] 6 7 ok"
+                        + " / 1 txn [[\"send\",8,1]] [[\"send\",8,1]] 8 9 fail"
+                        + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,\"a\"]]}]] 10 11 ok | nonmonotonic-poll",
                 // Of unknown outcome: its message may be there; where its sender stands is not
                 // known.
                 "0 send [[\"send\",7,1]] [[\"send\",7,1]] 0 1 info"

@@ -87,6 +87,13 @@ final class Naive {
         return false;
     }
 
+    /** Whether the last read to begin lacks the element that an anomaly names in its last word. */
+    static boolean isMissedAtLast(List<Operation> operations, String anomaly) {
+        List<Operation> reads = ok(operations, "read");
+        return !list(reads.get(reads.size() - 1).output())
+                .contains(Long.valueOf(anomaly.substring(anomaly.lastIndexOf(' ') + 1)));
+    }
+
     /** The longest time until an acknowledged element was shown by a read that had returned. */
     static long untilSeen(List<Operation> operations) {
         long longest = -1;
@@ -181,9 +188,7 @@ final class Naive {
             for (Operation other : reads) {
                 Map<Object, Boolean> mine = there(one);
                 Map<Object, Boolean> theirs = there(other);
-                if (!mine.keySet().equals(theirs.keySet())) {
-                    continue;
-                }
+                mine.keySet().retainAll(theirs.keySet());
                 boolean more =
                         mine.keySet().stream().anyMatch(key -> mine.get(key) && !theirs.get(key));
                 boolean less =

@@ -168,7 +168,7 @@ final class NaiveLogs {
     private static boolean forgets(Operation between, Object key) {
         boolean assigns = between.f().equals("assign") || between.f().equals("subscribe");
         if (!assigns) {
-            return !between.isOk() && !between.f().equals("send");
+            return !between.isOk() && String.valueOf(between.input()).contains("poll");
         }
         boolean keeps = ((List<?>) between.input())
                 .stream().anyMatch(kept -> String.valueOf(kept).equals(key));

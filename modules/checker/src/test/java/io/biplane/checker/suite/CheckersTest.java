@@ -177,6 +177,7 @@ class CheckersTest {
                 "generate null                                 | unique-ids",
                 "transfer {} / balance null                    | bank",
                 "transfer {} / read null                       | bank",
+                "transfer {} / read [\"a\"]                      | -",
                 "x null                                        | -",
             })
     void a_history_says_plainly_what_it_is_or_nothing_is_guessed(String rows, String expected)
@@ -223,5 +224,17 @@ class CheckersTest {
         assertThat(verdict.validity()).isEqualTo(Validity.VALID);
         assertThat(verdict.checker()).isEqualTo("linearizable register by clocks");
         assertThat(verdict.facts()).containsEntry("clocks_differ_nanos_max", 5L);
+    }
+
+    /** Jepsen's {@code independent} puts a key before each value. */
+    @Test
+    void sets_by_key_are_not_taken_for_one() throws Exception {
+        String line = "{\"process\":0,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s,\"time\":1}\n";
+        String text = String.format(line, "invoke", "add", "[0,1]")
+                + String.format(line, "ok", "add", "[0,1]")
+                + String.format(line, "invoke", "read", "[0,null]")
+                + String.format(line, "ok", "read", "[0,[1]]");
+        assertThat(Detection.of(Format.JSONL.read(new StringReader(text), event -> true)))
+                .isEmpty();
     }
 }

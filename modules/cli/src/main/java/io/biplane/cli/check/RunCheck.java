@@ -3,6 +3,7 @@ package io.biplane.cli.check;
 import io.biplane.checker.history.Event;
 import io.biplane.checker.history.HistoryFormatException;
 import io.biplane.checker.history.HistoryReader;
+import io.biplane.checker.history.Operations;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
@@ -86,7 +87,10 @@ public final class RunCheck {
             throw CommandFailure.usage("there is no history " + file);
         }
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            return new HistoryReader().readAll(reader);
+            List<Event> events = new HistoryReader().readAll(reader);
+            // The checks take for granted what this refuses.
+            Operations.pair(events);
+            return events;
         } catch (HistoryFormatException malformed) {
             throw new CommandFailure(ExitCode.BAD_SCENARIO, file + ": " + malformed.getMessage());
         }
