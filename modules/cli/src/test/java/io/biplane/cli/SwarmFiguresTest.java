@@ -14,6 +14,10 @@ class SwarmFiguresTest {
     private Path folder;
 
     private String summary(String timeline) throws Exception {
+        return summary(timeline, "--seeds 1..1", 0);
+    }
+
+    private String summary(String timeline, String flags, int exitCode) throws Exception {
         Files.writeString(folder.resolve("a.yaml"), """
                 scenario: one node under a light load
                 horizon: 6s
@@ -23,9 +27,9 @@ class SwarmFiguresTest {
                 """.formatted(timeline));
         Session session =
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
-        assertThat(session.runIn(folder, "swarm ./a.yaml --seeds 1..1 --repeat 0 --jobs 1"))
-                .as(session.err())
-                .isZero();
+        assertThat(session.runIn(folder, "swarm ./a.yaml --repeat 0 --jobs 1 " + flags))
+                .as(session.out() + session.err())
+                .isEqualTo(exitCode);
         return Files.readString(folder.resolve("store/latest/summary.json"));
     }
 
@@ -42,5 +46,38 @@ class SwarmFiguresTest {
                                 "{ at: 0s, torn_tail: n1, for: 5s }, { at: 0s, pause: n1, for: 4s }, { at: 5500ms, mark: end }"))
                 .contains("\"torn_tail\" : 0")
                 .doesNotContain("\"torn_tail\" : 1");
+    }
+
+    @Test
+    void a_kill_lasts_until_a_step_starts_its_node() throws Exception {
+        assertThat(summary("{ at: 1s, kill: n1 }, { at: 3s, restart: n1 }"))
+                .contains("during kill");
+    }
+
+    /** These seeds draw the pause alone. */
+    @Test
+    void the_fault_that_a_seed_keeps_is_one_that_is_carried_out() throws Exception {
+        summary(
+                "{ at: 1s, id: a, slow_cpu: { node: n1, factor: 2 }, for: 1s }, { at: 3s, id: b, pause: n1, for: 100ms }",
+                "--seeds 4..5 --faults slow_cpu --gate --floor canary=0 --floor faults=2",
+                0);
+    }
+
+    @Test
+    void a_step_that_fires_with_no_seed_misses_a_floor() throws Exception {
+        assertThat(summary(
+                        "{ at: 1s, id: a, pause: n1, for: 100ms }, { when: drained(n1), id: b, pause: n1, for: 100ms }",
+                        "--seeds 3..4 --gate --floor canary=0",
+                        3))
+                .contains("faults: step b fired with no seed");
+    }
+
+    @Test
+    void nobody_is_served_after_an_upgrade_that_the_horizon_cuts_off() throws Exception {
+        assertThat(summary(
+                        "{ at: 5900ms, upgrade_binary: { node: n1, version: '25.4' } }",
+                        "--seeds 1..1 --gate --floor canary=0",
+                        3))
+                .contains("no run went on after its last fault");
     }
 }

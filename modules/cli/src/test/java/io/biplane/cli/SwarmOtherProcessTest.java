@@ -9,7 +9,10 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.verdict.Finding;
+import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +62,22 @@ class SwarmOtherProcessTest {
             }
             return ClientOperation.write(
                     "add", "UPSERT INTO numbers VALUES ($1)", List.of((int) number), number);
+        }
+    }
+
+    /** Finds a fault in the process of the tests alone, as one with a static field may. */
+    static final class Leaky implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            return IS_FIRST_PROCESS.get() ? Finding.broken("seen before", 0) : Finding.held("fine");
+        }
+    }
+
+    /** Decides in the process of the tests alone. */
+    static final class Shy implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            return IS_FIRST_PROCESS.get() ? Finding.held("fine") : Finding.unknown("nothing");
         }
     }
 
@@ -107,6 +128,19 @@ class SwarmOtherProcessTest {
         assertThat(session.err())
                 .containsPattern("no other process could make some runs again: .*output.txt\n");
         assertThat(folder.resolve("store/latest/repeated/output.txt")).exists();
+    }
+
+    /** The digests are the same: none covers what a checker says. */
+    @ParameterizedTest
+    @ValueSource(classes = {Leaky.class, Shy.class})
+    @Tag("slow")
+    void a_run_that_is_judged_otherwise_in_another_process_has_diverged(Class<?> checker)
+            throws Exception {
+        Session session = new Session();
+        String text = SMALL.replace(Fatal.class.getName(), "kv") + "expect: { always: ["
+                + checker.getName() + "(kv)] }\n";
+
+        assertThat(gate(session, text)).as(session.out() + session.err()).isEqualTo(5);
     }
 
     /** A run that was not made to its end has taken no other course. */

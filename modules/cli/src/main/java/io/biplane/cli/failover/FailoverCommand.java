@@ -113,7 +113,10 @@ public final class FailoverCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--failures " + failures + " is not between 1 and " + FAILURES_MAX);
         }
-        ScenarioFlags.checked(seed, "--seed");
+        if (ScenarioFlags.checked(seed, "--seed") > Long.MAX_VALUE - FAILURES_MAX) {
+            throw CommandFailure.usage("--seed " + seed + " leaves no seeds for the failures behind"
+                    + " the first; take " + (Long.MAX_VALUE - FAILURES_MAX) + " at most");
+        }
         int threadCount = Jobs.of(jobs);
         List<Failure> failing = Kinds.among(Failure.values(), only);
         List<Departure> going = Kinds.among(Departure.values(), only);

@@ -1,6 +1,7 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.cli.process.Dependent;
+import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunFolder;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -110,6 +111,8 @@ record FreshProcess(BooleanSupplier interrupted) {
                     ? run.crash().contains(stopped.group(1) + ": ")
                     : seen.equals(digests);
         }
+        // No digest covers what checkers make of a history.
+        isSame &= exitCode != ExitCode.OK.number() && exitCode != ExitCode.INCONCLUSIVE.number();
         return isSame ? SwarmRun.Confirmation.SAME : SwarmRun.Confirmation.DIFFERENT;
     }
 }

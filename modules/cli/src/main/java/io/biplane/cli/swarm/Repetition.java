@@ -75,7 +75,7 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
     }
 
     private static Confirmation compare(SwarmRun run, SwarmRun again) {
-        if (again == null || again.verdict() == Verdict.RAN_OUT) {
+        if (again == null || again.run().isEmpty()) {
             return Confirmation.MISSING;
         }
         String first = Json.write(run.confirmed(Confirmation.NOT_NEEDED));

@@ -14,6 +14,7 @@ public final class MachineClock {
 
     private final EventLoop loop;
     private final HostFaults faults;
+    private final long epochNanos;
     /** What the clock showed at {@link #anchorAtNanos}. */
     private long anchorWallNanos;
     /** Virtual instant since when {@link #driftPpm} applies. */
@@ -45,6 +46,7 @@ public final class MachineClock {
     public MachineClock(EventLoop loop, HostFaults faults, long epochNanos) {
         this.loop = loop;
         this.faults = faults;
+        this.epochNanos = epochNanos;
         this.anchorWallNanos = epochNanos;
         faults.onChange(this::faultsChanged);
     }
@@ -133,6 +135,12 @@ public final class MachineClock {
             }
         }
         return nanos;
+    }
+
+    /** By how much it is ahead now without any fault, by its own offset and drift; nanoseconds. */
+    public long ownOffsetNanos() {
+        long byDrifts = wrong.gainedNanos() + gained(loop.nowNanos() - anchorAtNanos, wrong.ppm());
+        return wallNanos() - epochNanos - loop.nowNanos() - wrong.offsetNanos() - byDrifts;
     }
 
     /** Drift now, with what the faults add, parts per million. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -118,7 +119,11 @@ public final class Annotations {
         Annotations ofSweep = new Annotations();
         int runs = 0;
         for (SeedRun run : sweep.runs()) {
-            String seed = "seed " + run.seed() + sweep.flagsOf(run.seed()) + ": ";
+            String seed = "seed " + run.seed()
+                    + sweep.header().overrides().stream()
+                            .map(flag -> " " + flag)
+                            .collect(Collectors.joining())
+                    + sweep.flagsOf(run.seed()) + ": ";
             if (run.isStopped()) {
                 runs++;
                 ofSweep.add(

@@ -79,7 +79,7 @@ public record Check(
         EFFECTIVE_SETTINGS(
                 false,
                 "every SQL server works by the rows of settings that it has read: overrides for its virtual "
-                        + "cluster, for all, its own values, defaults"),
+                        + "cluster, for all, its own values, defaults; and when all is healed at the end, each has heard of every change"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(
                 true,

@@ -16,6 +16,7 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Fork;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -145,16 +146,19 @@ final class SwarmDraw {
         return steps;
     }
 
-    private static List<String> gone(List<Tree> all, List<Long> seeds) {
+    private List<String> gone(List<Tree> all, List<Long> seeds) {
         List<String> gone = new ArrayList<>(ids(all).stream()
                 .filter(id -> random("omit." + id, seeds).chance(0.5))
                 .toList());
         // What waits for another step may never come; a seed without any fault would tell nothing.
-        boolean hasFaults = all.stream().anyMatch(SwarmDraw::isFault);
+        List<Tree> left = all.stream().filter(this::isLeftIn).toList();
+        boolean hasFaults = left.stream().anyMatch(SwarmDraw::isFault);
         List<Tree> worth =
-                all.stream().filter(step -> isFault(step) || !hasFaults).toList();
-        List<String> firm =
-                ids(worth.stream().filter(step -> Forks.awaited(step).isEmpty()).toList());
+                left.stream().filter(step -> isFault(step) || !hasFaults).toList();
+        List<String> firm = ids(worth.stream()
+                .filter(step -> Forks.awaited(step).isEmpty()
+                        && step.at(StepKeys.WHEN.name()).isEmpty())
+                .toList());
         if (firm.isEmpty()) {
             firm = ids(worth.stream()
                     .filter(step ->
@@ -165,6 +169,31 @@ final class SwarmDraw {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
         }
         return gone;
+    }
+
+    /** Whether the keys {@code faults} and {@code omit} let a step be carried out. */
+    private boolean isLeftIn(Tree step) {
+        String verb = StepIds.verb(step).orElse("");
+        List<String> omitted = words(ScenarioKeys.OMIT.name());
+        return (file.at(ScenarioKeys.FAULTS.name()).isEmpty()
+                        || words(ScenarioKeys.FAULTS.name()).contains(verb))
+                && !omitted.contains(verb)
+                && !omitted.contains(StepIds.written(step).orElse(""));
+    }
+
+    private List<Tree> items(String key) {
+        return file.at(key)
+                .map(written ->
+                        written instanceof Tree.Sequence list ? list.items() : List.of(written))
+                .orElse(List.of());
+    }
+
+    private List<String> words(String key) {
+        return items(key).stream()
+                .filter(Tree.Scalar.class::isInstance)
+                .flatMap(words -> Arrays.stream(((Tree.Scalar) words).text().split(",")))
+                .map(String::strip)
+                .toList();
     }
 
     /** Who draws what all seeds share, where they share anything. */
@@ -179,15 +208,13 @@ final class SwarmDraw {
     private void omissions() {
         List<Tree> all = omissible();
         List<String> gone = gone(all, shared());
-        if (!seeds.equals(shared())) {
-            List<Tree> own = all.stream().filter(this::isBehindFork).toList();
+        List<Tree> own = all.stream().filter(this::isBehindFork).toList();
+        // The seed of the mark needs a fault behind it as all others do.
+        if (!seeds.equals(shared()) || gone.containsAll(ids(own))) {
             gone.removeAll(ids(own));
             gone.addAll(gone(own, seeds));
         }
-        List<Tree> omitted = new ArrayList<>(file.at(ScenarioKeys.OMIT.name())
-                .map(written ->
-                        written instanceof Tree.Sequence list ? list.items() : List.of(written))
-                .orElse(List.of()));
+        List<Tree> omitted = new ArrayList<>(items(ScenarioKeys.OMIT.name()));
         gone.forEach(id -> omitted.add(scalar(id)));
         if (!gone.isEmpty()) {
             set(ScenarioKeys.OMIT.name(), new Tree.Sequence(omitted, file.position()));

@@ -210,4 +210,22 @@ final class SwarmDrawTest {
             assertThat(file.scenarios(seed).get(0).timeline()).hasSize(2);
         }
     }
+
+    @Test
+    void the_seed_of_the_mark_keeps_a_fault_behind_it_too() throws Exception {
+        for (long seed = 1; seed <= 20; seed++) {
+            ScenarioFile file =
+                    ScenarioFile.parse("test.yaml", """
+                    scenario: s
+                    clusters: { e: { nodes: 3 } }
+                    from: "m:%d"
+                    timeline:
+                      - { every: 500ms, between: [500ms, 1500ms], id: early, pause: n3, for: 100ms }
+                      - { at: 2s, mark: m }
+                      - { at: 3s, id: late, pause: n2, for: 100ms }
+                    """.formatted(seed), Overrides.NONE);
+
+            assertThat(file.swarming().scenarios(seed).get(0).steps("late")).hasSize(1);
+        }
+    }
 }

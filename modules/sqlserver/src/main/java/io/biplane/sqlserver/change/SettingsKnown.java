@@ -10,12 +10,14 @@ import java.util.SortedMap;
 /**
  * A SQL server has read its settings, or heard what the system virtual cluster imposes.
  *
+ * @param name of its virtual cluster
  * @param own values of its own rows, by name; not to be changed
  * @param operator what is imposed
  * @param live what the server works by from now on
  */
 public record SettingsKnown(
         TenantId tenant,
+        String name,
         SortedMap<String, String> own,
         SettingsSnapshot.OperatorSettings operator,
         LiveSettings live)

@@ -87,6 +87,7 @@ final class ServerState implements ServerView {
             setup.services()
                     .measured(new SettingsKnown(
                             record.id(),
+                            record.name(),
                             newest.rows().settings(),
                             newest.overrides().settings(),
                             live));

@@ -6,6 +6,9 @@ import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Runs an administrator's statements one by one to their end, driving the simulation. */
 public final class Statements {
@@ -35,6 +38,26 @@ public final class Statements {
         String failure = sql + ": " + result.error().orElseThrow();
         throw new SetUpFailed(
                 isTransient(result) ? failure : "refused while setting up: " + failure);
+    }
+
+    /**
+     * What the system imposes on a virtual cluster, by setting, as it is stored; on itself nothing.
+     * Empty when there is no answer.
+     */
+    public Optional<SortedMap<String, String>> overrides(String virtualCluster) {
+        boolean isSystem = virtualCluster.equals("system");
+        // Also for the system a statement that reads: it shows that its rows can be had.
+        StatementResult result = run(
+                "system",
+                isSystem
+                        ? "SHOW VIRTUAL CLUSTERS"
+                        : "SHOW ALL CLUSTER SETTINGS FOR VIRTUAL CLUSTER \"" + virtualCluster
+                                + "\"");
+        SortedMap<String, String> imposed = new TreeMap<>();
+        rows(result).stream()
+                .filter(row -> !isSystem && row.get(1) != null)
+                .forEach(row -> imposed.put((String) row.get(0), (String) row.get(1)));
+        return result.isSuccess() ? Optional.of(imposed) : Optional.empty();
     }
 
     /** What a statement came to, and whether it was sent more than once. */

@@ -23,15 +23,22 @@ public final class Faults {
     private final Simulation simulation;
     /** In the order they were begun. */
     private final List<Fault> inForce;
+
+    private final List<GarbageCollections> collectors;
     /** What the streams that faults draw from are called after; empty: after nobody. */
     private final String owner;
 
     /** None yet. Faults begun elsewhere, on a host or on the network itself, are not known here. */
     public Faults(Simulation simulation) {
-        this(simulation, new ArrayList<>(), "");
+        this(simulation, new ArrayList<>(), new ArrayList<>(), "");
     }
 
-    private Faults(Simulation simulation, List<Fault> inForce, String owner) {
+    private Faults(
+            Simulation simulation,
+            List<Fault> inForce,
+            List<GarbageCollections> collectors,
+            String owner) {
+        this.collectors = collectors;
         this.simulation = simulation;
         this.inForce = inForce;
         this.owner = owner;
@@ -44,7 +51,7 @@ public final class Faults {
      * @param owner such as the id of a step
      */
     public Faults of(String owner) {
-        return new Faults(simulation, inForce, owner);
+        return new Faults(simulation, inForce, collectors, owner);
     }
 
     private SimRandom random(String what) {
@@ -164,7 +171,16 @@ public final class Faults {
                 .map(host -> new GarbageCollections(
                         simulation, host, pause, interval, random("collections." + host.name())))
                 .toList();
-        return fault.onEnd(() -> collections.forEach(GarbageCollections::end));
+        collectors.addAll(collections);
+        return fault.onEnd(() -> {
+            collections.forEach(GarbageCollections::end);
+            collectors.removeAll(collections);
+        });
+    }
+
+    /** Whether a machine stands still now for a collection of {@link #pressHeap}. */
+    public boolean isCollecting(String host) {
+        return collectors.stream().anyMatch(collector -> collector.isStopping(host));
     }
 
     /** What goes between two sides, both ways, is late, lost or held up. */

@@ -51,6 +51,11 @@ final class GarbageCollections {
         simulation.after(Math.max(INTERVAL_NANOS_MIN, interval.draw(random)), this::stop);
     }
 
+    /** Whether one is under way on that machine. */
+    boolean isStopping(String machine) {
+        return present.isPresent() && host.name().equals(machine);
+    }
+
     /** The last one is over, and no other comes. */
     void end() {
         isOver = true;

@@ -13,9 +13,12 @@ import io.biplane.sqlserver.change.SettingsKnown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Checks by which settings SQL servers work: each value is what the rows say, by a reference
@@ -25,13 +28,16 @@ import java.util.TreeSet;
  *
  * <p>Looks whenever a server has read rows: a setting that was set since the server began, and one
  * that is not set any more. It asks as the server's own parts do, so that what they keep of former
- * values is seen.
+ * values is seen. Whether they have read the newest rows is asked at the end: {@link #behind}.
  */
 public final class EffectiveSettings implements Measurement.Listener {
     /** Handles are kept: a value is remembered by the handle that asked. */
     private final Map<String, Setting<?>> handles = new TreeMap<>();
     /** Names that were ever set, by machine and virtual cluster. */
     private final Map<String, TreeSet<String>> everSet = new TreeMap<>();
+
+    /** What each server told last, by the name of its virtual cluster, then by machine. */
+    private final Map<String, Map<String, SettingsKnown>> newest = new TreeMap<>();
 
     private long checkCount;
 
@@ -45,11 +51,8 @@ public final class EffectiveSettings implements Measurement.Listener {
         if (!(measurement instanceof SettingsKnown known)) {
             return;
         }
-        List<SortedMap<String, String>> rows = List.of(
-                known.operator().forThis(),
-                known.operator().forAll(),
-                known.operator().systemVisible(),
-                known.own());
+        newest.computeIfAbsent(known.name(), first -> new TreeMap<>()).put(host, known);
+        List<SortedMap<String, String>> rows = rowsOf(known);
         TreeSet<String> names =
                 everSet.computeIfAbsent(host + " " + known.tenant(), first -> new TreeSet<>());
         rows.forEach(values -> names.addAll(values.keySet()));
@@ -57,6 +60,60 @@ public final class EffectiveSettings implements Measurement.Listener {
             SettingDefinition setting = SettingsRegistry.instance().require(name);
             check(host + " of " + known.tenant(), setting, reference(setting, rows), known.live());
         }
+    }
+
+    /** The virtual clusters that have had a server, by name. */
+    public List<String> virtualClusters() {
+        return List.copyOf(newest.keySet());
+    }
+
+    /**
+     * A server of a virtual cluster that has not heard of a change, in words: it lacks an override
+     * or a value of the system's, or has other values of its own than the first server.
+     *
+     * @param hosts the machines of one cluster on which it is served
+     * @param imposed the values of its overrides as they are stored, by name
+     */
+    public Optional<String> behind(
+            String virtualCluster, List<String> hosts, SortedMap<String, String> imposed) {
+        Map<String, SettingsKnown> servers = new TreeMap<>(newest.get(virtualCluster));
+        servers.keySet().retainAll(hosts);
+        for (String host : servers.keySet()) {
+            String first = servers.keySet().iterator().next();
+            SettingsKnown known = servers.get(host);
+            SortedMap<String, String> ofSystem = Optional.ofNullable(newest.get("system"))
+                    .map(systems -> systems.get(host))
+                    .filter(system -> system != known)
+                    .map(SettingsKnown::own)
+                    .orElse(known.operator().systemVisible());
+            List<SortedMap<String, String>> rows =
+                    List.of(imposed, imposed, ofSystem, servers.get(first).own());
+            TreeSet<String> names = new TreeSet<>();
+            Stream.concat(rows.stream(), rowsOf(known).stream())
+                    .forEach(values -> names.addAll(values.keySet()));
+            for (String name : names) {
+                SettingDefinition setting = SettingsRegistry.instance().require(name);
+                String seen = reference(setting, rowsOf(known));
+                String wanted = reference(setting, rows);
+                if (!seen.equals(wanted)) {
+                    boolean isOwn =
+                            !Objects.equals(known.own().get(name), rows.get(3).get(name));
+                    return Optional.of("the server on " + host + " of " + virtualCluster
+                            + " works by " + name + " = " + seen + ", and "
+                            + (isOwn ? "that on " + first + " by " : "the system's rows say ")
+                            + wanted);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<SortedMap<String, String>> rowsOf(SettingsKnown known) {
+        return List.of(
+                known.operator().forThis(),
+                known.operator().forAll(),
+                known.operator().systemVisible(),
+                known.own());
     }
 
     private void check(String server, SettingDefinition setting, String wanted, LiveSettings live) {

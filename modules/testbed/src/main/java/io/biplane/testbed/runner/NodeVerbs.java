@@ -346,9 +346,10 @@ final class NodeVerbs {
             if (taken.isKept()) {
                 boot(node.machine(), Optional.of(version), firing, next);
             } else {
+                Each again = (machine, done) -> replaceBinary(node, version, firing, next);
                 waiting.until(() -> node.machine().isReady() || isOver.getAsBoolean(), () -> {
                     if (!isOver.getAsBoolean()) {
-                        replaceBinary(node, version, firing, next);
+                        withinBudget(List.of(node), firing, again);
                     }
                 });
             }

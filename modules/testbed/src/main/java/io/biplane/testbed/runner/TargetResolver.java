@@ -78,7 +78,8 @@ final class TargetResolver {
             for (Target target : sides.stream().flatMap(List::stream).distinct().toList()) {
                 if (Choice.of(target) == choice) {
                     Set<String> beside = beside(target, sides, found);
-                    List<String> nodes = resolve(target, new Others(named, beside), draw);
+                    List<String> nodes = resolve(
+                            target, new Others(named, beside, opposite(target, sides)), draw);
                     boolean mayBeNobody =
                             choice == Choice.REST || choice == Choice.MINORITY && !beside.isEmpty();
                     if (nodes.isEmpty() && !mayBeNobody) {
@@ -102,8 +103,19 @@ final class TargetResolver {
      *
      * @param named on any side
      * @param beside on the side of the target that is asked for
+     * @param opposite clusters that groups on other sides name, which may be found later
      */
-    private record Others(Set<String> named, Set<String> beside) {}
+    private record Others(Set<String> named, Set<String> beside, List<SimCluster> opposite) {}
+
+    private List<SimCluster> opposite(Target target, List<List<Target>> sides) {
+        return sides.stream()
+                .filter(side -> !side.contains(target))
+                .flatMap(List::stream)
+                .filter(other ->
+                        other instanceof Target.Group group && !group.cluster().isEmpty())
+                .map(other -> clusters.named(((Target.Group) other).cluster()))
+                .toList();
+    }
 
     private static Set<String> beside(
             Target target, List<List<Target>> sides, Map<Target, List<String>> found) {
@@ -343,9 +355,12 @@ final class TargetResolver {
 
     /** One end of a link is drawn in the cluster of the other: no other sends anything there. */
     private List<SimNode> facing(Target.Group group, Others others) {
-        List<SimCluster> faced = others.named().stream()
-                .filter(host -> !others.beside().contains(host))
-                .map(host -> StepEffects.clusterOf(host, scenario.loads(), clusters))
+        List<SimCluster> faced = Stream.concat(
+                        others.opposite().stream(),
+                        others.named().stream()
+                                .filter(host -> !others.beside().contains(host))
+                                .map(host ->
+                                        StepEffects.clusterOf(host, scenario.loads(), clusters)))
                 .toList();
         return membersOf(group).stream()
                 .filter(node -> faced.isEmpty()

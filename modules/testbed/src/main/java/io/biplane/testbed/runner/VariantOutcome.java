@@ -32,6 +32,7 @@ import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
 import io.biplane.testbed.runner.own.WrongStatements;
+import io.biplane.testbed.runner.swarm.Disturbances;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.Phases;
 
@@ -263,11 +264,7 @@ final class VariantOutcome {
     }
 
     private List<AfterFaults> afterFaults(long endNanos) {
-        long healed = faults.stream()
-                .filter(fault -> fault.action().isFault())
-                .mapToLong(fault -> fault.endNanos(endNanos))
-                .max()
-                .orElse(0);
+        long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
         Samples.Window calm = new Samples.Window(healed, endNanos);
         Samples.Window late = new Samples.Window(healed + RECOVERY_NANOS, endNanos);
         return loads.samples().stream()

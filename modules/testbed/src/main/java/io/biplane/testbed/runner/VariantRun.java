@@ -475,6 +475,7 @@ final class VariantRun implements AutoCloseable {
         }
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
         loads.readFinalState();
+        world.awaitSettings();
     }
 
     @Override

@@ -129,8 +129,13 @@ final class VerbExecutor {
         this.waiting = waiting;
         this.targets = targets;
         this.effects = new StepEffects(world.clusters(), world.scenario().loads(), targets::range);
+        Faults faults = new Faults(world.simulation());
         this.guard = new BudgetGuard(
-                world.scenario(), world.clusters(), targets::nameOf, disruptions::awaited);
+                world.scenario(),
+                world.clusters(),
+                targets::nameOf,
+                disruptions::awaited,
+                faults::isCollecting);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
@@ -138,8 +143,7 @@ final class VerbExecutor {
         this.table = new VerbTable(
                 nodes,
                 admin,
-                new FaultVerbs(
-                        new Faults(world.simulation()), lasting, targets::range, world, guard),
+                new FaultVerbs(faults, lasting, targets::range, world, guard),
                 lasting);
     }
 
@@ -153,7 +157,8 @@ final class VerbExecutor {
         waiting.until(
                 () -> {
                     if (!isOver) {
-                        resolve(step, progress, justStarted).ifPresent(sides::addAll);
+                        resolve(step, progress, node -> !justStarted.contains(node))
+                                .ifPresent(sides::addAll);
                     }
                     return isOver
                             || isHealed.getAsBoolean()
@@ -195,13 +200,13 @@ final class VerbExecutor {
      * The nodes of each side; drawn ones are among those that the verb does something to, and that
      * the cluster can spare if there are any.
      *
-     * @param justStarted are not drawn: a budget has nothing against them, so kills back to back
-     *     would all hit one node
+     * @param mayBeDrawn not those that have just started: a budget has nothing against them, so
+     *     kills back to back would all hit one node
      */
     private Optional<List<List<String>>> resolve(
-            TimelineStep step, Progress progress, List<SimNode> justStarted) {
+            TimelineStep step, Progress progress, Predicate<SimNode> mayBeDrawn) {
         Verb verb = step.verb();
-        Predicate<SimNode> isTouched = node -> !justStarted.contains(node)
+        Predicate<SimNode> isTouched = node -> mayBeDrawn.test(node)
                 && effects.idle(verb, node).isEmpty()
                 && !lasting.isUnder(verb, node.name());
         Predicate<SimNode> isSpared = node -> verb.sides().size() == 1
@@ -270,16 +275,24 @@ final class VerbExecutor {
                 firing.progress().atNanos());
     }
 
-    /** The same with those who have the roles now; a drawn node is another when it has died. */
+    /**
+     * The same with those who have the roles now. Drawn nodes stay while the step has to wait for
+     * them, and then if they could still be drawn.
+     */
     private Optional<Firing> later(Firing firing) {
-        boolean isKept = firing.step().drawsNode()
-                && (firing.sides().size() > 1
-                        || firing.nodes().stream()
-                                .allMatch(name -> world.clusters().node(name).isRunning()));
+        TimelineStep step = firing.step();
+        List<String> before = firing.sides().stream().flatMap(List::stream).toList();
+        boolean isKept = step.drawsNode()
+                && world.clusters().nodes().stream()
+                        .allMatch(node -> node.isRunning()
+                                || firing.sides().size() > 1
+                                || !before.contains(node.name()))
+                && objection(firing).isPresent();
         return isKept || firing.sides().isEmpty()
                 ? Optional.of(firing)
-                : resolve(firing.step(), firing.progress(), List.of())
-                        .map(sides -> new Firing(firing.step(), sides, firing.progress()));
+                : resolve(step, firing.progress(), node -> before.contains(node.name()))
+                        .or(() -> resolve(step, firing.progress(), node -> true))
+                        .map(sides -> new Firing(step, sides, firing.progress()));
     }
 
     private void findsNobody(Firing firing) {

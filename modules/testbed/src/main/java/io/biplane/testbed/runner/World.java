@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.network.LinkSpec;
@@ -18,14 +19,17 @@ import io.biplane.testbed.client.LoadBalancer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.client.SetUpFailed;
+import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +43,9 @@ final class World {
     private static final long BOOT_PATIENCE_NANOS = 120_000_000_000L;
     /** Quiet time between set-up and zero, so that the load begins on a settled cluster. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
+
+    /** For a setting to reach every server. Our choice: servers look each second. */
+    private static final int SETTINGS_PATIENCE_SECONDS = 30;
 
     private final Scenario scenario;
     private final Simulation simulation;
@@ -161,6 +168,42 @@ final class World {
      */
     void compareRows() {
         clusters.all().forEach(cluster -> cluster.invariants().differentRows());
+    }
+
+    /**
+     * Holds that every server comes to work by the settings that are stored, if the scenario asks
+     * for {@code effective_settings}; drives the simulation. For when all is healed.
+     */
+    void awaitSettings() {
+        for (SimCluster cluster : clusters.all()) {
+            for (String name : settings.virtualClusters()) {
+                int waited = 0;
+                while (behindInSettings(cluster, name).isPresent()
+                        && waited++ < SETTINGS_PATIENCE_SECONDS) {
+                    simulation.runFor(1_000_000_000L);
+                }
+                if (waited > SETTINGS_PATIENCE_SECONDS) {
+                    behindInSettings(cluster, name)
+                            .ifPresent(words -> simulation.check(() -> {
+                                throw new InvariantViolation("with all healed " + words);
+                            }));
+                }
+            }
+        }
+    }
+
+    /** Nothing can be said of a cluster that does not answer. */
+    private Optional<String> behindInSettings(SimCluster cluster, String virtualCluster) {
+        List<String> hosts = cluster.nodes().stream()
+                .filter(node -> node.isReady() && node.location().isMember())
+                .filter(node -> node.hasSqlServer(virtualCluster))
+                .map(SimNode::name)
+                .toList();
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : new Statements(cluster)
+                        .overrides(virtualCluster)
+                        .flatMap(imposed -> settings.behind(virtualCluster, hosts, imposed));
     }
 
     /** Which nodes ended themselves while the cluster was set up, and why. */

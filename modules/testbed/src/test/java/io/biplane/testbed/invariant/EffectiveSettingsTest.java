@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -49,8 +50,37 @@ class EffectiveSettingsTest {
                 .hasMessageContaining("works by " + TIMEOUT);
     }
 
+    @Test
+    void when_aServerHasNotHeardOfAnOverride_then_itIsBehind() {
+        tell(operator("", ""), "5s", new LiveSettings(SettingsSnapshot.ofSystem(rows("5s"))));
+
+        assertThat(watch.behind("main", List.of("n1"), rows(""))).isEmpty();
+        assertThat(watch.behind("main", List.of("n2"), rows("7s"))).isEmpty();
+        assertThat(watch.behind("main", List.of("n1"), rows("7s")))
+                .hasValue("the server on n1 of main works by " + TIMEOUT
+                        + " = 5s, and the system's rows say 7s");
+    }
+
+    @Test
+    void when_twoServersHaveReadOtherRows_then_oneIsBehind() {
+        tell(operator("", ""), "5s", new LiveSettings(SettingsSnapshot.ofSystem(rows("5s"))));
+        watch.onMeasurement(
+                "n2",
+                new SettingsKnown(
+                        new TenantId(3),
+                        "main",
+                        rows(""),
+                        operator("", ""),
+                        new LiveSettings(SettingsSnapshot.ofSystem(rows("")))));
+
+        assertThat(watch.behind("main", List.of("n1", "n2"), rows("")))
+                .hasValue("the server on n2 of main works by " + TIMEOUT
+                        + " = 0s, and that on n1 by 5s");
+    }
+
     private void tell(SettingsSnapshot.OperatorSettings operator, String own, LiveSettings live) {
-        watch.onMeasurement("n1", new SettingsKnown(new TenantId(3), rows(own), operator, live));
+        watch.onMeasurement(
+                "n1", new SettingsKnown(new TenantId(3), "main", rows(own), operator, live));
     }
 
     private static SettingsSnapshot.OperatorSettings operator(String forThis, String forAll) {

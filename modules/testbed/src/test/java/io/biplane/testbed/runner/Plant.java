@@ -93,6 +93,7 @@ public record Plant(long atNanos, String what) {
         before.put("sql.defaults.idle_in_session_timeout", "1m");
         return new SettingsKnown(
                 new TenantId(3),
+                "main",
                 none,
                 SettingsSnapshot.OperatorSettings.NONE,
                 new LiveSettings(SettingsSnapshot.ofSystem(before)));

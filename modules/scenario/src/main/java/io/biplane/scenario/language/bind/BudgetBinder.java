@@ -84,13 +84,19 @@ final class BudgetBinder {
         return windows;
     }
 
-    /** The steps without the firings of repeated faults that are due in a quiet window. */
+    /**
+     * The steps without the firings of repeated faults and restarts that are due in a quiet window.
+     */
     static List<TimelineStep> kept(List<TimelineStep> timeline, FaultBudget budget) {
         return timeline.stream()
-                .filter(step -> !step.verb().facts().fault()
+                .filter(step -> !isKeptOut(step.verb())
                         || step.id().equals(step.group())
                         || quietAt(step, budget).isEmpty())
                 .toList();
+    }
+
+    private static boolean isKeptOut(Verb verb) {
+        return verb.facts().fault() || FaultBudget.takesNodesInTurn(verb);
     }
 
     private static List<Quiet> quietAt(TimelineStep step, FaultBudget budget) {
@@ -109,13 +115,13 @@ final class BudgetBinder {
                         ? List.of()
                         : clusters;
         for (TimelineStep step : timeline) {
+            if (groups.add(step.group())) {
+                context.note(
+                        step.position(), "it is quiet whenever the step is due: it is left out");
+            }
             if (step.verb().facts().fault()) {
                 if (step.id().equals(step.group())) {
                     quietAt(step, budget).forEach(window -> checkQuiet(step, window));
-                } else if (groups.add(step.group())) {
-                    context.note(
-                            step.position(),
-                            "it is quiet whenever the step is due: it is left out");
                 }
                 counted.forEach(cluster -> checkNodes(step, budget, cluster, clusters.size() > 1));
             }

@@ -36,7 +36,7 @@ public final class BudgetKeys {
             "quiet",
             ListShape.of(ListShape.of(Quantities.DURATION, 2), 1),
             "Windows without faults: [[20s, 40s]]. At the beginning of each everything is healed "
-                    + "and dead or drained nodes are started; what 'every' has due in it is left out, any other "
+                    + "and dead or drained nodes are started; the faults and restarts that 'every' has due in it are left out, any other "
                     + "fault waits. By its end every range needs a leader, a leaseholder and all its "
                     + "replicas, and every load is served, or the run fails.");
 

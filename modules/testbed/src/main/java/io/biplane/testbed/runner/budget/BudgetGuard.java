@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -38,6 +39,7 @@ public final class BudgetGuard {
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
     private final Supplier<List<String>> awaited;
+    private final Predicate<String> isCollecting;
     /**
      * Nodes of which a record was damaged. They run until they read it, and their copies are lost
      * all the same.
@@ -49,13 +51,16 @@ public final class BudgetGuard {
      *
      * @param rangeNames what people call a range, by its id
      * @param awaited nodes whose turn in a step that has begun is still to come
+     * @param isCollecting whether a machine stands still to collect garbage, by its name
      */
     public BudgetGuard(
             Scenario scenario,
             SimClusters clusters,
             UnaryOperator<String> rangeNames,
-            Supplier<List<String>> awaited) {
+            Supplier<List<String>> awaited,
+            Predicate<String> isCollecting) {
         this.awaited = awaited;
+        this.isCollecting = isCollecting;
         this.budget = scenario.budget();
         this.clocks = new WrongClocks(scenario);
         this.clusters = clusters;
@@ -216,7 +221,8 @@ public final class BudgetGuard {
         boolean isNoLoss = unavailable.size() < Availability.members(cluster).size()
                 ? unavailable.containsAll(taken)
                 : taken.stream().map(clusters::node).noneMatch(Availability::isUp);
-        if (then.size() <= most || isNoLoss) {
+        // Who collects garbage is back in a moment, unless it is taken.
+        if (then.size() <= most || isNoLoss && taken.stream().noneMatch(isCollecting)) {
             return Optional.empty();
         }
         String why = away.isEmpty()

@@ -53,7 +53,7 @@ final class WrongClocks {
             if (isBeyond(nanos)) {
                 lost.add(node.name());
             } else {
-                left.put(node.name(), nanos);
+                left.put(node.name(), nanos + node.host().clock().ownOffsetNanos());
             }
         }
         left.forEach((name, nanos) -> {

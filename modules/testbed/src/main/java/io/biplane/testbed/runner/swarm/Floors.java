@@ -71,12 +71,28 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     missed.add("faults: " + verb + " took effect with no seed of " + file.path());
                 }
             });
+            // A step of the same verb does not make up for one that is dead.
+            if (faults > 0 && own.faults().values().stream().allMatch(count -> count > 0)) {
+                neverFired(own)
+                        .forEach(step -> missed.add(
+                                "faults: step " + step + " fired with no seed of " + file.path()));
+            }
             if (sometimes > 0) {
                 neverJudged(own)
                         .forEach(bound -> missed.add("sometimes: there was nothing to judge "
                                 + bound + " with any seed of " + file.path()));
             }
             return missed;
+        }
+
+        /** Of the steps that some seed had. */
+        private static List<String> neverFired(Swarm swarm) {
+            Map<String, Boolean> fired = new TreeMap<>();
+            swarm.runs()
+                    .forEach(run -> run.reach()
+                            .fired()
+                            .forEach((step, has) -> fired.merge(step, has, Boolean::logicalOr)));
+            return fired.keySet().stream().filter(step -> !fired.get(step)).toList();
         }
 
         private static String name(Threshold bound, String variant) {

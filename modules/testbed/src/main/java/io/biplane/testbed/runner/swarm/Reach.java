@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
  * @param unseen of those kinds, the ones that a variant did not see, by its label
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
+ * @param fired of each step that tries the cluster and that the run had, by the id that the file
+ *     gives it, whether it came to fire
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -36,13 +39,15 @@ public record Reach(
         ChangesSeen changes,
         Map<String, List<String>> unseen,
         Map<String, Long> buggified,
-        Map<String, Long> outages) {
+        Map<String, Long> outages,
+        Map<String, Boolean> fired) {
     /** A run of which nothing is known. */
     public static final Reach NONE = new Reach(
             new TreeMap<>(),
             0,
             Recovery.NO_CALM,
             ChangesSeen.NONE,
+            new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>());
@@ -62,6 +67,7 @@ public record Reach(
         unseen = Collections.unmodifiableMap(new TreeMap<>(unseen));
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         outages = Collections.unmodifiableMap(new TreeMap<>(outages));
+        fired = Collections.unmodifiableMap(new TreeMap<>(fired));
     }
 
     /** Whether the variant of that label saw a kind of state change. */
@@ -98,16 +104,15 @@ public record Reach(
                         .forEach((point, fired) -> buggified.merge(point, fired, Long::sum)));
         TreeMap<String, Long> outages = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
-            PhaseOutages.longest(
-                            effective(variant)
-                                    .filter(step -> step.action().isFault()
-                                            || step.lasting()
-                                            || disturbing.contains(step.step()))
-                                    .toList(),
-                            variant.traffic().outages(),
-                            variant.trace().endedAtNanos())
+            outages(scenarioOf(variant, result), variant)
                     .forEach((phase, nanos) -> outages.merge(phase, nanos, Math::max));
         }
+        Recovery recovery = result.variants().stream()
+                .map(Reach::recovery)
+                .min(Recovery::compareTo)
+                .orElse(Recovery.NO_CALM);
+        // Who was served all along has not recovered from anything.
+        boolean isUntried = faults.isEmpty() && !disturbing.isEmpty();
         ChangesSeen changes = result.variants().stream()
                 .map(variant -> variant.course().changes())
                 .reduce(ChangesSeen.NONE, ChangesSeen::or);
@@ -117,14 +122,44 @@ public record Reach(
                         .mapToLong(variant -> ok(variant.traffic().operations()))
                         .min()
                         .orElse(0),
-                result.variants().stream()
-                        .map(Reach::recovery)
-                        .min(Recovery::compareTo)
-                        .orElse(Recovery.NO_CALM),
+                isUntried && recovery == Recovery.SERVED ? Recovery.NO_CALM : recovery,
                 changes,
                 unseen(result, changes),
                 buggified,
-                outages);
+                outages,
+                fired(result));
+    }
+
+    private static Scenario scenarioOf(VariantResult variant, RunResult result) {
+        return result.header().scenarios().stream()
+                .filter(scenario -> scenario.variant().equals(variant.variant()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Map<String, Long> outages(Scenario scenario, VariantResult variant) {
+        Disturbances disturbances = new Disturbances(scenario, variant.course().faults());
+        return PhaseOutages.longest(
+                effective(variant)
+                        .filter(step -> step.lasting() || disturbances.has(step))
+                        .map(disturbances::whole)
+                        .toList(),
+                variant.traffic().outages(),
+                variant.trace().endedAtNanos());
+    }
+
+    private static Map<String, Boolean> fired(RunResult result) {
+        Map<String, Boolean> fired = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            Set<String> begun = variant.course().faults().stream()
+                    .map(FaultWindow::step)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            scenarioOf(variant, result).timeline().stream()
+                    .filter(TimelineStep::disturbs)
+                    .forEach(step -> fired.merge(
+                            step.group(), begun.contains(step.id()), Boolean::logicalOr));
+        }
+        return fired;
     }
 
     private static Map<String, List<String>> unseen(RunResult result, ChangesSeen byAny) {

@@ -60,6 +60,7 @@ class ExplorationTest {
                 ChangesSeen.of(Map.of(ChangesSeen.WHOLE_RUN, kinds)),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 Map.of());
         SwarmRun ended = SwarmRun.ranOut(file.file(), seed);
         return new SwarmRun(

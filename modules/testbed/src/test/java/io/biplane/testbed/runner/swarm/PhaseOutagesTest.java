@@ -31,7 +31,14 @@ class PhaseOutagesTest {
 
     private static SwarmRun run(long seed, Map<String, Long> outages) {
         Reach reach = new Reach(
-                Map.of(), 1, Reach.Recovery.SERVED, ChangesSeen.NONE, Map.of(), Map.of(), outages);
+                Map.of(),
+                1,
+                Reach.Recovery.SERVED,
+                ChangesSeen.NONE,
+                Map.of(),
+                Map.of(),
+                outages,
+                Map.of());
         return new SwarmRun(
                 "a.yaml",
                 seed,

@@ -26,6 +26,7 @@ class SharedTraitsTest {
                 ChangesSeen.NONE,
                 Map.of(),
                 Map.of("liveness.beat_skipped", skippedBeats),
+                Map.of(),
                 Map.of());
         return new SwarmRun(
                 "a.yaml",

@@ -1,0 +1,70 @@
+package io.biplane.testbed.runner.swarm;
+
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.testbed.result.FaultWindow;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Tells for how long the steps of a run have tried its clusters. */
+public final class Disturbances {
+    private final Map<String, TimelineStep> steps = new TreeMap<>();
+    private final List<FaultWindow> windows;
+
+    /** @param windows what the scenario's steps did, in the order they fired */
+    public Disturbances(Scenario scenario, List<FaultWindow> windows) {
+        scenario.timeline().forEach(step -> steps.put(step.id(), step));
+        this.windows = List.copyOf(windows);
+    }
+
+    /** Whether it is of a fault, or of a step that {@link TimelineStep#disturbs}. */
+    boolean has(FaultWindow window) {
+        TimelineStep step = steps.get(window.step());
+        return window.action().isFault() || step != null && step.disturbs();
+    }
+
+    /** When the last was over in a run that ended at an instant, since zero; 0 without any. */
+    public long overAtNanos(long endNanos) {
+        return windows.stream()
+                .filter(this::has)
+                .mapToLong(window -> whole(window).endNanos(endNanos))
+                .max()
+                .orElse(0);
+    }
+
+    /** A kill without {@code for} is a moment, unless a later step starts its node again. */
+    FaultWindow whole(FaultWindow window) {
+        TimelineStep step = steps.get(window.step());
+        if (step == null || step.verb().effect() != VerbFacts.Effect.ENDS || window.lasting()) {
+            return window;
+        }
+        return windows.subList(windows.indexOf(window) + 1, windows.size()).stream()
+                .filter(later -> startsAgain(later, step, window))
+                .findFirst()
+                .map(start -> new FaultWindow(
+                        window.step(),
+                        window.action(),
+                        window.label(),
+                        window.sides(),
+                        true,
+                        window.fromNanos(),
+                        start.untilNanos()))
+                .orElse(window);
+    }
+
+    private boolean startsAgain(FaultWindow later, TimelineStep kill, FaultWindow killed) {
+        TimelineStep step = steps.get(later.step());
+        if (step != null && step.verb() instanceof Remedy.Heal heal) {
+            return heal.stepId().filter(kill::isCalled).isPresent();
+        }
+        return step != null
+                && step.verb() instanceof ProcessVerb.Restart
+                && !Collections.disjoint(later.machines(), killed.machines());
+    }
+}
