@@ -12,6 +12,14 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.Patterns;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.javadsl.CommandHandler;
+import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.stream.Materializer;
+import akka.stream.RestartSettings;
+import akka.stream.javadsl.RestartSource;
+import akka.stream.javadsl.Source;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -20,6 +28,7 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.storage.journal.PersistencePlugins;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -250,6 +259,79 @@ class AkkaHidesNothingTest {
             assertThat(threads).containsExactly(Thread.currentThread());
         }
 
+        /** With Akka's own, watchers hear of an actor's end in an order that no seed decides. */
+        @BiplaneTest(seeds = 1)
+        void localProvider(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.empty(),
+                            ConfigFactory.parseString("akka.actor.provider = local"));
+            clock.run("1s");
+            assertThat(system.settings().config().getString("akka.actor.provider"))
+                    .startsWith("io.biplane.");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void restartedStream(Simulation simulation, SimClock clock) {
+            RestartSource.withBackoff(RestartSettings.create(SECOND, SECOND, 0.0), Source::empty);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void materializer(Simulation simulation, SimClock clock) {
+            Materializer.createMaterializer(told(simulation, clock, Behaviors.empty()));
+        }
+
+        /** Stores what it is told, and has a bug when it reads that back. */
+        private static final class Forgetful extends EventSourcedBehavior<String, String, String> {
+            private final boolean hasBug;
+
+            Forgetful(boolean hasBug) {
+                super(PersistenceId.ofUniqueId("e"));
+                this.hasBug = hasBug;
+            }
+
+            @Override
+            public String emptyState() {
+                return "";
+            }
+
+            @Override
+            public CommandHandler<String, String, String> commandHandler() {
+                return (state, command) -> Effect().persist(command);
+            }
+
+            @Override
+            public EventHandler<String, String> eventHandler() {
+                return (state, event) -> hasBug ? new ArrayList<String>().get(0) : event;
+            }
+        }
+
+        @BiplaneTest(seeds = 1)
+        void bugInRecovery(Simulation simulation, SimClock clock) {
+            Host host = simulation.addHost("a", HostSpec.defaults());
+            for (boolean hasBug : List.of(false, true)) {
+                host.boot(
+                        services -> Behaviors.setup(context -> {
+                            context.spawn(new Forgetful(hasBug), "e").tell("x");
+                            return Behaviors.empty();
+                        }),
+                        PersistencePlugins.simulated("a"));
+                clock.run("1s");
+                host.kill();
+            }
+        }
+
+        @BiplaneTest(seeds = 1)
+        void realFiles(Simulation simulation, SimClock clock) {
+            Config production = ConfigFactory.parseString(
+                    "akka.persistence.journal.plugin = biplane.persistence.journal");
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(services -> new Forgetful(false), production);
+            clock.run("1s");
+        }
+
         @BiplaneTest(seeds = 1)
         void waits(Simulation simulation, SimClock clock) throws Exception {
             new CompletableFuture<String>().get();
@@ -282,6 +364,10 @@ class AkkaHidesNothingTest {
         "group,      Routers.group: a group routes at random",
         "jitter,     SupervisorStrategy.restartWithBackoff: its jitter is real chance",
         "limit,      RestartSupervisorStrategy.withLimit: its window is real time",
+        "restartedStream, RestartSource.withBackoff: its back-off goes by real time",
+        "materializer, Materializer.createMaterializer: it blocks",
+        "bugInRecovery, IndexOutOfBoundsException",
+        "realFiles,  would keep its events in real files",
         "timeout,    CompletableFuture.orTimeout",
         "commonPool, CompletableFuture.thenRunAsync"
     })
@@ -300,6 +386,7 @@ class AkkaHidesNothingTest {
                 "simulatedPool",
                 "ownDispatcher",
                 "loadedConfig",
+                "localProvider",
                 "simulatedConfig"
             })
     void it_holds(String name) {

@@ -25,6 +25,14 @@ final class AkkaUse {
     private static final Pattern SCALA_ASK =
             Pattern.compile("akka/pattern/Patterns\\.ask\\w*\\(.*\\)Lscala/concurrent/Future;");
 
+    /** They count their restarts within a window of real time; a retry's jitter may be any. */
+    private static final Pattern RESTARTED_STREAM = Pattern.compile(
+            "akka/stream/(java|scala)dsl/(Restart(Source|Flow|Sink)|RetryFlow)\\$?\\.\\w*Backoff\\w*\\(.*");
+
+    /** Waits for an actor of the system, which has no thread to answer on meanwhile. */
+    private static final Pattern MATERIALIZER_OF_SYSTEM = Pattern.compile(
+            "akka/stream/Materializer\\.createMaterializer\\(Lakka/actor/ClassicActorSystemProvider;.*");
+
     private AkkaUse() {}
 
     /**
@@ -40,6 +48,14 @@ final class AkkaUse {
         if (TIMED_STREAM.matcher(called).matches()) {
             return Optional.of(
                     "it reads the real clock; pace and time out by Source.tick or an actor's timers");
+        }
+        if (RESTARTED_STREAM.matcher(called).matches()) {
+            return Optional.of(
+                    "its back-off goes by real time or chance; try again by an actor's timers");
+        }
+        if (MATERIALIZER_OF_SYSTEM.matcher(called).matches()) {
+            return Optional.of(
+                    "it blocks the simulation's thread; take Materializer.matFromSystem, or give it an actor's context");
         }
         if (SCALA_ASK.matcher(called).matches()) {
             return Optional.of(

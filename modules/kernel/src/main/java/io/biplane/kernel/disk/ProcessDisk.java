@@ -47,6 +47,11 @@ public final class ProcessDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
+    public boolean hasUnsynced(String volume) {
+        return disk.hasUnsynced(volume);
+    }
+
+    @Override
     public boolean hasRoomFor(long bytes) {
         return disk.hasRoomFor(bytes);
     }

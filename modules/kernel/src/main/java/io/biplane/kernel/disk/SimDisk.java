@@ -451,6 +451,10 @@ public final class SimDisk {
         return unsynced.size();
     }
 
+    boolean hasUnsynced(String volume) {
+        return unsynced.stream().anyMatch(change -> change.volume().equals(volume));
+    }
+
     private void note(String kind, String detail) {
         loop.trace().fault(loop.nowNanos(), faults.host(), kind, detail);
     }

@@ -61,4 +61,9 @@ public interface SimulatedVolumes {
         throw new IllegalArgumentException(
                 disk + " is no simulated machine's disk: open the store's form in files there");
     }
+
+    /** Whether a loss of power would take something of a volume back now. */
+    default boolean hasUnsynced(String volume) {
+        return false;
+    }
 }

@@ -34,6 +34,7 @@ final class BootConfig {
     private static final List<String> CLUSTER = List.of("akka.cluster.", "akka.remote.");
 
     private static final List<String> WITH_THREADS = List.of("Dispatcher", "PinnedDispatcher");
+    private static final String PROVIDER = "akka.actor.provider";
     private static final String LOG_LEVEL = "akka.loglevel";
     private static final String SCHEDULER = "akka.scheduler.implementation";
 
@@ -64,10 +65,18 @@ final class BootConfig {
         if (!overlay.isResolved()) {
             throw new IllegalArgumentException("the configuration has substitutions: resolve() it");
         }
-        Config simulated = withErrorsLogged(withoutThreads(overlay.root()).toConfig());
+        Config simulated =
+                withOwnProvider(withErrorsLogged(withoutThreads(overlay.root()).toConfig()));
         boolean hasAkkasDefaults = overlay.hasPath(SCHEDULER)
                 && !overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER));
         return (hasAkkasDefaults ? over(simulated) : simulated).withFallback(CONFIG);
+    }
+
+    /** Akka's local provider draws the uids of actors at random (docs/decisions/0310). */
+    private static Config withOwnProvider(Config overlay) {
+        return overlay.hasPath(PROVIDER) && overlay.getString(PROVIDER).equals("local")
+                ? overlay.withValue(PROVIDER, CONFIG.getValue(PROVIDER))
+                : overlay;
     }
 
     /** What Akka catches and only logs is seen on its way to a logger. */

@@ -23,16 +23,32 @@ record FatalFailures(boolean stopsOnBugs, List<Class<? extends Exception>> kinds
     /** Causes may form a ring. */
     private static final int CAUSES_MAX = 32;
 
+    /**
+     * Every event-sourced actor has a supervisor that stops it on this, which nobody has written.
+     */
+    private static final String OF_RECOVERY =
+            "akka.persistence.typed.internal.JournalFailureException";
+
     /** What stops the run of an actor's failure; empty when it is the actors' own matter. */
     Optional<Throwable> in(Throwable failure) {
         if (failure instanceof TypedActorFailedException supervised) {
-            return Optional.of(supervised.cause()).filter(FatalFailures::isAssertion);
+            Throwable cause = supervised.cause();
+            return cause.getClass().getName().equals(OF_RECOVERY) && isOfAKind(cause)
+                    ? Optional.of(deepest(cause))
+                    : Optional.of(cause).filter(FatalFailures::isAssertion);
         }
-        Throwable deepest = causes(failure).reduce((outer, inner) -> inner).orElseThrow();
         boolean isFatal = isAssertion(failure)
-                || stopsOnBugs && isNobodysModel(deepest)
-                || kinds.stream().anyMatch(kind -> kind.isInstance(deepest));
+                || stopsOnBugs && isNobodysModel(deepest(failure))
+                || isOfAKind(failure);
         return isFatal ? Optional.of(failure) : Optional.empty();
+    }
+
+    private boolean isOfAKind(Throwable failure) {
+        return kinds.stream().anyMatch(kind -> kind.isInstance(deepest(failure)));
+    }
+
+    private static Throwable deepest(Throwable failure) {
+        return causes(failure).reduce((outer, inner) -> inner).orElseThrow();
     }
 
     /** Akka wraps what is thrown while an actor starts or recovers, a test's assertion too. */

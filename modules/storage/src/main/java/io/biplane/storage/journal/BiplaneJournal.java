@@ -65,6 +65,9 @@ public final class BiplaneJournal extends AsyncWriteJournal {
     /** Answers writes; empty where the store may still be opening. */
     private final Optional<DirectWrites> direct;
 
+    /** Whether writes of the last process may still be lost. */
+    private boolean inheritsUnsynced;
+
     @TraceName("journal.sync-ended")
     private record SyncEnded(Disk.SyncOutcome outcome) {}
 
@@ -77,6 +80,9 @@ public final class BiplaneJournal extends AsyncWriteJournal {
         this.direct = form.equals(PersistencePlugins.SIMULATED_DISK)
                 ? Optional.of(new DirectWrites(commits, self(), this::storeAll))
                 : Optional.empty();
+        this.inheritsUnsynced = direct.isPresent()
+                && store.opened() instanceof DiskLogStore disk
+                && disk.hasUnsynced();
     }
 
     private PluginStore<LogStore> open(String form, Config config) {
@@ -100,6 +106,7 @@ public final class BiplaneJournal extends AsyncWriteJournal {
 
     private PluginStore<LogStore> openFiles(Config config, LoggingAdapter log, Executor blocking) {
         ActorSystem system = context().system();
+        PluginFiles.refuseRealOnes(system, config);
         return PluginStore.opening(
                 "journal",
                 () -> PluginFiles.open(system, config, "journal")
@@ -275,6 +282,11 @@ public final class BiplaneJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-        return store.ask(open -> Futures.successful(open.highestSequenceNumber(persistenceId)));
+        return store.ask(open -> {
+            long highest = open.highestSequenceNumber(persistenceId);
+            // What is recovered is taken for durable. Files are forced when they are opened.
+            inheritsUnsynced &= open instanceof DiskLogStore disk && disk.hasUnsynced();
+            return inheritsUnsynced ? whenDurable(highest) : Futures.successful(highest);
+        });
     }
 }

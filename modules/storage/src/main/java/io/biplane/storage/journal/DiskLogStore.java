@@ -115,4 +115,11 @@ public final class DiskLogStore implements LogStore {
     public void close() {
         // the volume is the disk's and stays
     }
+
+    /**
+     * Whether the volume has writes that no sync has covered, such as those of a killed process.
+     */
+    boolean hasUnsynced() {
+        return volumes.hasUnsynced(volumeName);
+    }
 }

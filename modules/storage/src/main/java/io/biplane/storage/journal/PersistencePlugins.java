@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 
 import io.biplane.storage.chronicle.ChronicleSizing;
+import io.biplane.storage.plugin.PluginFiles;
 
 import java.nio.file.Path;
 import java.util.Collections;
@@ -97,10 +98,14 @@ public final class PersistencePlugins {
                 kept = kept.withValue(journalId(node) + "." + key, own.getValue(OWN_JOURNAL + key));
             }
         }
-        return kept.withValue(
+        Config plugins = kept.withValue(
                         snapshotsId(node) + ".only-one-snapshot",
                         own.getValue("biplane.persistence.snapshot-store.only-one-snapshot"))
-                .withFallback(simulated(node))
+                .withFallback(simulated(node));
+        // An entity may name its plugins by their ids.
+        return plugins.withValue("biplane.persistence.journal", plugins.getValue(journalId(node)))
+                .withValue(
+                        "biplane.persistence.snapshot-store", plugins.getValue(snapshotsId(node)))
                 .withFallback(written);
     }
 
@@ -144,6 +149,7 @@ public final class PersistencePlugins {
         Map<String, Object> journal = new LinkedHashMap<>();
         journal.put("form", FILES);
         journal.put("directory", directory.toString());
+        journal.put(PluginFiles.ON_SIMULATED_HOSTS, true);
         journal.put("opening-dispatcher", "akka.actor.default-blocking-io-dispatcher");
         Map<String, Object> snapshots = new LinkedHashMap<>(journal);
         addSizing(journal, journalSizing);

@@ -4,6 +4,7 @@ import akka.actor.ActorSystem;
 
 import com.typesafe.config.Config;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.host.HostSetup;
 import io.biplane.storage.chronicle.ChronicleEntries;
 import io.biplane.storage.chronicle.ChronicleSizing;
@@ -19,7 +20,24 @@ public final class PluginFiles {
     /** Where the plugins keep their files unless a plugin has a directory of its own. */
     private static final String SHARED_DIRECTORY = "biplane.persistence.directory";
 
+    /** Key of a plugin whose files are made for a simulation, and are nobody's data. */
+    public static final String ON_SIMULATED_HOSTS = "on-simulated-hosts";
+
     private PluginFiles() {}
+
+    /**
+     * Keeps a simulated host from an application's own files: runs would share them, and no loss of
+     * power would take anything from them.
+     *
+     * @throws InvariantViolation which ends the run, whoever supervises the plugin
+     */
+    public static void refuseRealOnes(ActorSystem system, Config plugin) {
+        if (system.settings().setup().get(HostSetup.class).isPresent()
+                && !plugin.hasPath(ON_SIMULATED_HOSTS)) {
+            throw new InvariantViolation("a simulated host would keep its events in real files;"
+                    + " boot it with PersistencePlugins.simulated(name, configuration)");
+        }
+    }
 
     /**
      * Opens them; takes seconds in a JVM's first call, and when a file was not closed in order.

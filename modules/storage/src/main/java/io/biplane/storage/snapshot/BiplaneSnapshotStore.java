@@ -80,6 +80,7 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
     private PluginStore<SnapshotVault> openFiles(
             Config config, LoggingAdapter log, Executor blocking) {
         ActorSystem system = context().system();
+        PluginFiles.refuseRealOnes(system, config);
         return PluginStore.opening(
                 "snapshots",
                 () -> PluginFiles.open(system, config, "snapshots")

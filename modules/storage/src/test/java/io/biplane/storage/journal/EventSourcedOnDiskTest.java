@@ -15,6 +15,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.storage.codec.SerializedPayload;
 import io.biplane.storage.plugin.PluginWorld;
 import io.biplane.storage.plugin.PluginWorld.Form;
 import io.biplane.storage.plugin.TextEvent;
@@ -70,6 +71,29 @@ class EventSourcedOnDiskTest {
     void when_powerFailsAgainAndAgain_then_acknowledgedStatesAreRecovered() {
         for (long seed = 1; seed <= 8; seed++) {
             run(seed);
+        }
+    }
+
+    /** As one that waits behind another's sync when its process is killed. */
+    @Test
+    void when_aKilledProcessLeavesAWriteUnsynced_then_itIsSyncedBeforeItIsRecovered() {
+        try (Simulation simulation = Simulation.builder().seed(1).build()) {
+            Host host = simulation.addHost("n1", HostSpec.defaults());
+            host.boot(services -> {
+                new DiskLogStore(services.disk(), PersistencePlugins.journalVolume("n1"))
+                        .append(
+                                "other",
+                                new EventBatch(List.of(new StoredEvent(
+                                        1, "w", "", new SerializedPayload(1, "e", new byte[1])))));
+                return Behaviors.empty();
+            });
+            host.kill();
+            assertThat(host.disk().unsyncedCount()).isOne();
+
+            host.boot(services -> guardian(new ArrayList<>()), PersistencePlugins.simulated("n1"));
+            simulation.runFor(50 * MILLI);
+
+            assertThat(host.disk().unsyncedCount()).isZero();
         }
     }
 

@@ -27,6 +27,9 @@ class PersistencePluginsTest {
         assertThat(journal.getString("volume")).isEqualTo(PersistencePlugins.journalVolume("a"));
         assertThat(journal.getString("event-adapters.up")).isEqualTo("shop.Upcaster");
         assertThat(journal.getString("event-adapter-bindings.\"shop.Event\"")).isEqualTo("up");
+        assertThat(simulated.getString("biplane.persistence.journal.volume"))
+                .as("for an entity that names its plugin")
+                .isEqualTo(PersistencePlugins.journalVolume("a"));
         assertThat(snapshots.getBoolean("only-one-snapshot")).isTrue();
         assertThat(simulated.getInt("akka.persistence.typed.stash-capacity"))
                 .as("Akka's own")
