@@ -218,7 +218,7 @@ final class SwarmDrawTest {
                     ScenarioFile.parse("test.yaml", """
                     scenario: s
                     clusters: { e: { nodes: 3 } }
-                    from: "m:%d"
+                    from: { mark: m, seed: %d }
                     timeline:
                       - { every: 500ms, between: [500ms, 1500ms], id: early, pause: n3, for: 100ms }
                       - { at: 2s, mark: m }

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 public final class SpanCounts {
     /** Keys whose write was acknowledged. */
     private final TreeSet<Long> certain = new TreeSet<>();
-    /** Keys whose write was begun. */
-    private final TreeSet<Long> possible = new TreeSet<>();
+    /** By key, its writes that were begun and have not failed; never 0. */
+    private final Map<Long, Integer> possible = new TreeMap<>();
     /** What a count under way must at least see, by process. */
     private final Map<Long, Long> least = new TreeMap<>();
 
@@ -45,7 +45,9 @@ public final class SpanCounts {
     private void onWrite(HistoryEvent event) {
         Long key = (Long) ((List<?>) event.value()).get(0);
         if (event.type() == HistoryEvent.Type.INVOKE) {
-            possible.add(key);
+            possible.merge(key, 1, Integer::sum);
+        } else if (event.type() == HistoryEvent.Type.FAIL) {
+            possible.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
         } else if (event.type() == HistoryEvent.Type.OK) {
             certain.add(key);
         }

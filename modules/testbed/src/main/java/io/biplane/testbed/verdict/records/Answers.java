@@ -15,7 +15,10 @@ final class Answers {
     record Row(long key, String label, String value) {
         static Row of(Object columns) {
             List<?> list = (List<?>) columns;
-            return new Row((Long) list.get(0), (String) list.get(1), (String) list.get(2));
+            // A NULL, or a column of another type, makes a row that is not whole.
+            return list.get(0) instanceof Long key
+                    ? new Row(key, String.valueOf(list.get(1)), String.valueOf(list.get(2)))
+                    : new Row(0, "", String.valueOf(list));
         }
 
         @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +34,14 @@ public final class RecordsCheck {
     /** Operations of a witness that a finding spells out. */
     private static final int SPELLED_MAX = 6;
 
-    private final List<Long> keys;
+    /** Each read of all rows makes one for each row. Our choice: some hundred megabytes. */
+    private static final int OPERATIONS_MAX = 1_000_000;
+
+    /** Those that anybody has tried to write; any other row is wrong by itself. */
+    private final TreeSet<Long> keys = new TreeSet<>();
+
+    /** Where in the history each row was first given to a write that may have happened. */
+    private final Map<String, Long> written = new TreeMap<>();
     /** When the table was being replaced. */
     private final List<Span> replacements = new ArrayList<>();
 
@@ -42,9 +50,19 @@ public final class RecordsCheck {
     private final Map<Long, HistoryEvent> invocations = new TreeMap<>();
 
     private long reads;
+    private long passedOver;
 
-    private RecordsCheck(List<Long> keys) {
-        this.keys = keys;
+    private RecordsCheck(List<Asked> all, List<Long> known) {
+        for (Asked asked : all) {
+            boolean writes = !List.of("read", "scan", "read-final").contains(asked.f());
+            if (writes && asked.begin().value() instanceof List<?> given && given.size() > 1) {
+                keys.add((Long) given.get(0));
+                written.putIfAbsent(
+                        given.get(0) + " " + given.get(given.size() - 1),
+                        asked.span().invokeIndex());
+            }
+        }
+        keys.retainAll(new TreeSet<>(known));
     }
 
     /**
@@ -57,12 +75,16 @@ public final class RecordsCheck {
     }
 
     private static Finding judge(List<HistoryEvent> history, List<Long> keys) {
-        RecordsCheck check = new RecordsCheck(keys);
         List<Asked> all = Asked.of(history);
+        RecordsCheck check = new RecordsCheck(all, keys);
         all.stream()
                 .filter(RecordsCheck::replacesTable)
                 .forEach(change -> check.replacements.add(settled(change, all)));
         for (Asked asked : all) {
+            if (check.operations.size() > OPERATIONS_MAX) {
+                return Finding.unknown("its reads have seen more than " + OPERATIONS_MAX
+                        + " rows; take fewer rows, or a shorter run");
+            }
             Optional<String> problem = check.take(asked);
             if (problem.isPresent()) {
                 return Finding.broken(problem.get(), asked.span().returnedAtNanos())
@@ -101,6 +123,11 @@ public final class RecordsCheck {
         boolean reads = given.isOk() && !isDoubtful;
         Asked asked = isDoubtful && !replacesTable(given) ? given.doubted() : given;
         List<?> answer = given.value() instanceof List<?> list ? list : List.of();
+        if (reads
+                && answer.isEmpty()
+                && !List.of("read", "scan", "read-final", "ddl").contains(given.f())) {
+            return Optional.of(given.f() + " found no table, though none was being replaced");
+        }
         switch (given.f()) {
             case "read", "scan", "read-final" -> {
                 return given.isOk() ? onRows(given, answer, !reads) : Optional.empty();
@@ -112,7 +139,8 @@ public final class RecordsCheck {
                 return answer.isEmpty() ? Optional.empty() : onReplace(asked, answer, reads);
             }
             case "ddl" -> {
-                if (replacesTable(given)) {
+                // Of unknown outcome and followed by a certain one, it adds nothing to that.
+                if (replacesTable(given) && (given.isOk() || isNeverSettled(given))) {
                     keys.forEach(key -> add(asked, RowModel.CLEAR, key, Nil.NIL, Nil.NIL));
                 }
             }
@@ -126,15 +154,33 @@ public final class RecordsCheck {
         return Optional.empty();
     }
 
+    private boolean isNeverSettled(Asked change) {
+        return replacements.stream()
+                .anyMatch(span -> span.invokeIndex() == change.span().invokeIndex()
+                        && span.returnIndex() == Span.NEVER);
+    }
+
+    /** No replacement excuses such a row; the order of a row's changes does not know every key. */
+    private Optional<String> unwritten(Asked read, List<Answers.Row> rows, boolean isDoubtful) {
+        return rows.stream()
+                .filter(row -> isDoubtful || !keys.contains(row.key()))
+                .filter(row -> written.getOrDefault(row.key() + " " + row.value(), Span.NEVER)
+                        > read.span().returnIndex())
+                .findFirst()
+                .map(row -> "row " + row + " was read, and nobody had written it");
+    }
+
     private Optional<String> onRows(Asked asked, List<?> answer, boolean isDoubtful) {
         List<?> bounds = (List<?>) asked.begin().value();
         long first = bounds.isEmpty() ? Long.MIN_VALUE : (Long) bounds.get(0);
         long last = bounds.isEmpty() ? Long.MAX_VALUE : (Long) bounds.get(bounds.size() - 1);
         List<Answers.Row> rows = Answers.rows(answer);
-        if (!isDoubtful) {
+        if (isDoubtful) {
+            passedOver++;
+        } else {
             read(asked, rows, first, last);
         }
-        return Answers.problem(rows, first, last);
+        return Answers.problem(rows, first, last).or(() -> unwritten(asked, rows, isDoubtful));
     }
 
     private Optional<String> onLookup(Asked asked, List<?> answer) {
@@ -143,21 +189,17 @@ public final class RecordsCheck {
         read(asked, all, Long.MIN_VALUE, Long.MAX_VALUE);
         return Answers.problem(all, Long.MIN_VALUE, Long.MAX_VALUE)
                 .or(() -> Answers.problem(found, Long.MIN_VALUE, Long.MAX_VALUE))
-                .or(() -> Answers.disagreement((String) answer.get(0), found, all));
+                .or(() -> Answers.disagreement((String) answer.get(0), found, all))
+                .or(() -> unwritten(asked, all, false));
     }
 
     /** Each row of the stretch was read, those that are not there as well. */
     private void read(Asked asked, List<Answers.Row> rows, long first, long last) {
         reads++;
-        for (long key : keys) {
-            if (key >= first && key <= last) {
-                Object seen = rows.stream()
-                        .filter(row -> row.key() == key)
-                        .<Object>map(Answers.Row::value)
-                        .findFirst()
-                        .orElse(Nil.NIL);
-                add(asked, RowModel.READ, key, Nil.NIL, seen);
-            }
+        Map<Long, Object> seen = new TreeMap<>();
+        rows.forEach(row -> seen.putIfAbsent(row.key(), row.value()));
+        for (long key : keys.subSet(first, true, Math.max(first, last), true)) {
+            add(asked, RowModel.READ, key, Nil.NIL, seen.getOrDefault(key, Nil.NIL));
         }
     }
 
@@ -214,7 +256,10 @@ public final class RecordsCheck {
             return reads == 0
                     ? Finding.unknown("nothing was read")
                     : Finding.held(reads + " reads, and " + replacements.size()
-                            + " replacements of the table, fit the changes of each row");
+                            + " replacements of the table, fit the changes of each row"
+                            + (passedOver == 0
+                                    ? ""
+                                    : "; " + passedOver + " more may have met a replacement"));
         }
         Anomaly anomaly = verdict.anomalies().get(0);
         return Finding.broken(

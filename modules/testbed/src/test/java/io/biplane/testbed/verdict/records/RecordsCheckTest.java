@@ -2,10 +2,12 @@ package io.biplane.testbed.verdict.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.checker.history.Nil;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.history.HistoryEvent.Type;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.verdict.Finding;
+import io.biplane.testbed.verdict.SpanCounts;
 import io.biplane.testbed.workload.RecordsWorkload;
 
 import org.junit.jupiter.api.Test;
@@ -159,5 +161,49 @@ class RecordsCheckTest {
         ran("ddl", "table", "table");
         ran("read", List.of(1L), List.of());
         assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+    }
+
+    @Test
+    void when_anUnknownReplacementIsLongOver_then_itExcusesNoLoss() {
+        event(1, Type.INVOKE, "ddl", "table");
+        event(1, Type.INFO, "ddl", "table");
+        ran("ddl", "table", "table");
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("read-final", List.of(), List.of());
+
+        isBroken("row 1: there is no order");
+    }
+
+    @Test
+    void when_nobodyHasWrittenARow_then_neitherAReplacementNorAStrangeKeyExcusesIt() {
+        ran("read-final", List.of(), List.of(row(42, "9-9")));
+        isBroken("row 42 (" + RecordsWorkload.labelOf("9-9")
+                + ", 9-9) was read, and nobody had written it");
+
+        events.clear();
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        event(1, Type.INVOKE, "ddl", "table");
+        event(1, Type.INFO, "ddl", "table");
+        ran("read", List.of(1L), List.of(row(1, "9-9")));
+        isBroken("was read, and nobody had written it");
+    }
+
+    @Test
+    void when_theTableIsMissingOrAColumnIsNull_then_itIsBroken() {
+        ran("lookup", "label-1", List.of());
+        isBroken("lookup found no table, though none was being replaced");
+
+        events.clear();
+        ran("read", List.of(1L), List.of(List.of(1L, "label-1", Nil.NIL)));
+        isBroken("its columns were never written together");
+    }
+
+    @Test
+    void when_aWriteHasFailed_then_noCountMaySeeItsRow() {
+        event(0, Type.INVOKE, "write", List.of(1L, "a"));
+        event(0, Type.FAIL, "write", List.of(1L, "a"));
+        ran("span", List.of(), 1L);
+
+        assertThat(SpanCounts.check(events).detail()).contains("only 0 can have been written");
     }
 }
