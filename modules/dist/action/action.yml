@@ -21,7 +21,7 @@ inputs:
     description: What else has to be tried, or need not, as NAME=N of 'biplane swarm --floor', separated by spaces
     default: ""
   fail-on:
-    description: "What fails the step: inconclusive (or worse), broken (or worse), never"
+    description: "What fails the step: inconclusive (or worse), broken (or worse), never; wrong usage and the verdict failed always do"
     default: inconclusive
 
 outputs:

@@ -28,6 +28,8 @@ rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
 [ "$MODE" != replay ] || [ -n "$CORPUS" ] || die "corpus: there is none, and mode replay runs nothing else"
 known=
 if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
+    wrong=$(tr -d '\r' <"$CORPUS" | awk -F '\t' '/[^ \t]/ && ($1 !~ /^[0-9]+$/ || NF == 2 || NF > 4) { print NR; exit }')
+    [ -z "$wrong" ] || die "corpus: $CORPUS:$wrong is neither a seed, nor a seed, build and file with tabs between; remove the line"
     # A seed alone on its line is the action's matter: the command wants its build and file too.
     awk '!/^[0-9]+\r?$/' "$CORPUS" >"$store/swarm-corpus.tsv"
     # A line with draws of other seeds, or with flags that changed its file: its seed alone is another run.
@@ -129,7 +131,7 @@ output replay "$replay"
 
 # A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
-    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; awk -F '\t' '$2 != "unknown"' "$store/swarm-corpus.tsv"; } | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
+    { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; awk -F '\t' '$2 != "unknown"' "$store/swarm-corpus.tsv"; } | tr -d '\r' | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
     mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi

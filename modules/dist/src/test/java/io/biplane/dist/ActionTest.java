@@ -287,6 +287,11 @@ class ActionTest {
             {"seeds-min", "0", "seeds-min: '0' is not a number from 1 to 9999"},
             {"mode", "replay", "corpus: there is none, and mode replay runs nothing else"},
             {"corpus", "scenarios", "corpus: scenarios is a folder; name a file"},
+            {
+                "corpus",
+                "scenarios/a.yaml",
+                "corpus: scenarios/a.yaml:1 is neither a seed, nor a seed, build and file with tabs between; remove the line"
+            },
             {"scenarios", " ", "scenarios: there is none"},
             {"scenarios", "nowhere/*.yaml", "scenarios: there is no file nowhere/*.yaml"},
         };

@@ -9,7 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -91,14 +96,15 @@ record Corpus(Path path) {
     }
 
     /**
-     * Replaces what it knew of the runs that came to a verdict. With other draws or flags a seed is
-     * another run.
+     * Replaces what it knew of the runs that held or were broken. With other draws or flags a seed
+     * is another run.
      */
     void update(List<SwarmRun> runs, String buildId, List<String> changes) throws IOException {
         String flags = flags(changes);
         List<Entry> entries = new ArrayList<>(read());
         for (SwarmRun run : runs) {
-            if (run.verdict() != SwarmRun.Verdict.RAN_OUT) {
+            if (run.verdict() == SwarmRun.Verdict.HELD
+                    || run.verdict() == SwarmRun.Verdict.BROKEN) {
                 entries.removeIf(entry -> entry.isOf(run) && entry.flags().equals(flags));
             }
             if (run.verdict() == SwarmRun.Verdict.BROKEN) {
@@ -111,5 +117,36 @@ record Corpus(Path path) {
         if (!text.isEmpty() || Files.exists(path)) {
             WholeFile.write(path, text);
         }
+    }
+
+    /**
+     * The entries that a swarm runs first, one for each seed and file at most. Draws that broke a
+     * file with other flags do not take the place of the seed's own.
+     *
+     * @param names of the swarm's runs
+     * @param changes its flags that change files
+     * @param explores whether seeds may have the draws of others
+     * @param tell takes a word on each known failure that another of its seed keeps from running
+     */
+    Collection<Entry> toRun(
+            Set<String> names, List<String> changes, boolean explores, Consumer<String> tell)
+            throws IOException {
+        Map<String, Entry> chosen = new TreeMap<>();
+        for (Entry entry : read()) {
+            String name = Orders.name(entry.file(), entry.seed());
+            boolean isOwn = entry.flags().equals(flags(changes));
+            if (!names.contains(name) || !entry.drawsOf().isEmpty() && !(isOwn && explores)) {
+                continue;
+            }
+            Entry before = isOwn ? chosen.put(name, entry) : chosen.putIfAbsent(name, entry);
+            if (isOwn
+                    && before != null
+                    && before.flags().equals(entry.flags())
+                    && !before.drawsOf().equals(entry.drawsOf())) {
+                tell.accept(path + " has another failure of seed " + entry.seed() + " of "
+                        + entry.file() + ", with other draws; it is run once this one holds");
+            }
+        }
+        return chosen.values();
     }
 }

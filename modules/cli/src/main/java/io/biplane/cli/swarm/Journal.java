@@ -72,7 +72,8 @@ record Journal(Path path) {
         if (!Files.isRegularFile(path)) {
             throw CommandFailure.usage(
                     "--resume: there is no " + path
-                            + "; that is no swarm's folder, or one of a swarm that came to its end and has nothing left to do");
+                            + "; that is no swarm's folder, or one of a swarm that came to its end and has nothing left to do."
+                            + " A store's 'current' follows every command; its swarms lie in its folder 'swarm'");
         }
         List<String> lines = Json.wholeLines(path);
         if (lines.isEmpty() || !lines.get(0).equals(id)) {

@@ -232,16 +232,13 @@ final class SwarmRunner {
         }
         Map<Integer, List<Long>> first = new TreeMap<>();
         Set<String> otherBuilds = new TreeSet<>();
-        for (Corpus.Entry broken : corpus.read()) {
-            Integer number = numbers.get(Orders.name(broken.file(), broken.seed()));
-            if (number != null && (flags.explores() || broken.drawsOf().isEmpty())) {
-                // Draws that broke the file with other flags must not take the place of these.
-                boolean isOwn = broken.flags().equals(Corpus.flags(changes.ofFiles()));
-                first.merge(number, broken.drawsOf(), (before, these) -> isOwn ? these : before);
-                otherBuilds.add(broken.buildId());
-            }
+        for (Corpus.Entry broken :
+                corpus.toRun(numbers.keySet(), changes.ofFiles(), flags.explores(), this::tell)) {
+            first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
+            otherBuilds.add(broken.buildId());
         }
-        otherBuilds.remove(buildId());
+        // The action writes seeds down whose builds nobody knows.
+        otherBuilds.removeAll(List.of(buildId(), "unknown"));
         if (!otherBuilds.isEmpty()) {
             tell(
                     corpus.path() + " has seeds that were broken with another build ("

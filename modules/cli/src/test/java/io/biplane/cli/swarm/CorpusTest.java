@@ -8,9 +8,12 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a swarm leaves in a store, the next one can read. */
 class CorpusTest {
@@ -35,5 +38,43 @@ class CorpusTest {
                 Reach.NONE,
                 SwarmRun.Confirmation.SAME,
                 List.of());
+    }
+
+    @Test
+    void a_seed_is_run_with_no_draws_of_other_flags_and_what_waits_is_told(@TempDir Path store)
+            throws Exception {
+        Corpus corpus = Corpus.of(store);
+        Files.writeString(
+                corpus.path(), "3\tx --nodes 5\ta.yaml\t2\n4\tx\ta.yaml\n4\tx\ta.yaml\t2\n");
+        List<String> told = new ArrayList<>();
+
+        assertThat(corpus.toRun(
+                        Set.of(Orders.name("a.yaml", 3), Orders.name("a.yaml", 4)),
+                        List.of(),
+                        true,
+                        told::add))
+                .extracting(Corpus.Entry::seed)
+                .containsExactly(4L);
+        assertThat(told).singleElement().asString().contains("another failure of seed 4");
+    }
+
+    @Test
+    void a_run_that_has_tried_nothing_forgets_no_seed(@TempDir Path store) throws Exception {
+        Corpus corpus = Corpus.of(store);
+        corpus.update(List.of(broken("a.yaml")), "dev", List.of());
+
+        corpus.update(
+                List.of(new SwarmRun(
+                        "a.yaml",
+                        1,
+                        SwarmRun.Verdict.VACUOUS,
+                        Optional.empty(),
+                        Reach.NONE,
+                        SwarmRun.Confirmation.NOT_NEEDED,
+                        List.of())),
+                "dev",
+                List.of());
+
+        assertThat(corpus.read()).hasSize(1);
     }
 }
