@@ -35,6 +35,9 @@ public final class RecordsWorkload implements Workload {
     private static final String INDEX = "by_label";
 
     /** The table was replaced. */
+    /** What a {@code ddl} is invoked with whose {@code DROP} and {@code CREATE} commit apart. */
+    public static final String STEP_BY_STEP = "table, step by step";
+
     private static final Step DONE = new Step.Result("table");
 
     private static final String COLUMNS = "id, label, value";
@@ -268,7 +271,7 @@ public final class RecordsWorkload implements Workload {
                 List.of(),
                 made -> DONE);
         return ClientOperation.oneByOne(
-                        "ddl", "table", dropping(created(1, options.hasIndex ? index : DONE)))
+                        "ddl", STEP_BY_STEP, dropping(created(1, options.hasIndex ? index : DONE)))
                 .unless(NOT_SUPPORTED, "table")
                 .unless(UNDEFINED_TABLE, "table");
     }

@@ -85,14 +85,21 @@ final class BudgetBinder {
     }
 
     /**
-     * The steps without the firings of repeated faults and restarts that are due in a quiet window.
+     * The steps without the firings of repeated faults and restarts that are due in a quiet window,
+     * and without steps that wait for or heal only those.
      */
     static List<TimelineStep> kept(List<TimelineStep> timeline, FaultBudget budget) {
-        return timeline.stream()
-                .filter(step -> !isKeptOut(step.verb())
-                        || step.id().equals(step.group())
-                        || quietAt(step, budget).isEmpty())
-                .toList();
+        List<TimelineStep> kept = new ArrayList<>(timeline);
+        boolean isShorter = kept.removeIf(step -> isKeptOut(step.verb())
+                && !step.id().equals(step.group())
+                && !quietAt(step, budget).isEmpty());
+        while (isShorter) {
+            List<TimelineStep> before = List.copyOf(kept);
+            isShorter = kept.removeIf(step -> Omission.needs(step).stream()
+                    .anyMatch(name -> before.stream().noneMatch(other -> other.isCalled(name))
+                            && timeline.stream().anyMatch(other -> other.isCalled(name))));
+        }
+        return List.copyOf(kept);
     }
 
     private static boolean isKeptOut(Verb verb) {
@@ -117,7 +124,10 @@ final class BudgetBinder {
         for (TimelineStep step : timeline) {
             if (groups.add(step.group())) {
                 context.note(
-                        step.position(), "it is quiet whenever the step is due: it is left out");
+                        step.position(),
+                        step.id().equals(step.group())
+                                ? "it needs a step that is left out where it is quiet: it is left out too"
+                                : "it is quiet whenever the step is due: it is left out");
             }
             if (step.verb().facts().fault()) {
                 if (step.id().equals(step.group())) {

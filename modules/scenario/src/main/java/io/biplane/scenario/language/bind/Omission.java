@@ -51,8 +51,8 @@ final class Omission {
         return new Omission(timeline, kept);
     }
 
-    private static boolean dependsOnOther(
-            TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
+    /** Ids and groups of the steps that one waits for or heals. */
+    static List<String> needs(TimelineStep step) {
         List<String> needed = new ArrayList<>();
         if (step.trigger() instanceof StepTrigger.After after) {
             needed.add(after.stepId());
@@ -60,6 +60,12 @@ final class Omission {
         if (step.verb() instanceof Remedy.Heal heal) {
             heal.stepId().ifPresent(needed::add);
         }
+        return needed;
+    }
+
+    private static boolean dependsOnOther(
+            TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
+        List<String> needed = needs(step);
         return timeline.stream()
                 .filter(other -> needed.contains(other.id()) || needed.contains(other.group()))
                 .anyMatch(other -> !kept.contains(other));

@@ -16,8 +16,9 @@ import java.util.TreeMap;
  * @param value what it was told; of an unknown one what it asked for
  * @param outcome {@code OK} or {@code INFO}: what failed did not happen
  * @param span by places in the history
+ * @param endIndex where in the history its client was answered or gave up; never if neither
  */
-record Asked(HistoryEvent begin, Object value, EventType outcome, Span span) {
+record Asked(HistoryEvent begin, Object value, EventType outcome, Span span, long endIndex) {
     /** All that may have happened, in the order they ended, those without an end last. */
     static List<Asked> of(List<HistoryEvent> history) {
         List<Asked> all = new ArrayList<>();
@@ -32,18 +33,18 @@ record Asked(HistoryEvent begin, Object value, EventType outcome, Span span) {
             if (event.type() == HistoryEvent.Type.OK) {
                 HistoryEvent begin = history.get(from);
                 Span span = new Span(from, at, begin.atNanos(), event.atNanos());
-                all.add(new Asked(begin, event.value(), EventType.OK, span));
+                all.add(new Asked(begin, event.value(), EventType.OK, span, at));
             } else if (event.type() == HistoryEvent.Type.INFO) {
-                all.add(unknown(history.get(from), from));
+                all.add(unknown(history.get(from), from, at));
             }
         }
-        open.values().forEach(from -> all.add(unknown(history.get(from), from)));
+        open.values().forEach(from -> all.add(unknown(history.get(from), from, Span.NEVER)));
         return all;
     }
 
-    private static Asked unknown(HistoryEvent begin, int from) {
+    private static Asked unknown(HistoryEvent begin, int from, long endIndex) {
         Span span = new Span(from, Span.NEVER, begin.atNanos(), Span.NEVER);
-        return new Asked(begin, begin.value(), EventType.INFO, span);
+        return new Asked(begin, begin.value(), EventType.INFO, span, endIndex);
     }
 
     boolean isOk() {
@@ -56,7 +57,7 @@ record Asked(HistoryEvent begin, Object value, EventType outcome, Span span) {
 
     /** The same, of which nobody knows whether it had an effect. */
     Asked doubted() {
-        return unknown(begin, (int) span.invokeIndex());
+        return unknown(begin, (int) span.invokeIndex(), endIndex);
     }
 
     boolean overlaps(Span other) {

@@ -49,6 +49,9 @@ public final class RecordsCheck {
     /** By the place of an invocation in the history. */
     private final Map<Long, HistoryEvent> invocations = new TreeMap<>();
 
+    /** Where the first replacement began that {@link #mayGoOn}. */
+    private final long mayLackTableFrom;
+
     private long reads;
     private long passedOver;
 
@@ -62,6 +65,11 @@ public final class RecordsCheck {
                         asked.span().invokeIndex());
             }
         }
+        mayLackTableFrom = all.stream()
+                .filter(RecordsCheck::mayGoOn)
+                .mapToLong(change -> change.span().invokeIndex())
+                .min()
+                .orElse(Span.NEVER);
         keys.retainAll(new TreeSet<>(known));
     }
 
@@ -94,14 +102,19 @@ public final class RecordsCheck {
         return check.inOrder();
     }
 
+    /** A {@code DROP} of its own that nobody has heard of again may take the table at any time. */
+    private static boolean mayGoOn(Asked asked) {
+        return !asked.isOk() && asked.value().equals(RecordsWorkload.STEP_BY_STEP);
+    }
+
     private static boolean replacesTable(Asked asked) {
-        return asked.f().equals("ddl") && asked.value().equals("table");
+        return asked.f().equals("ddl") && (asked.value().equals("table") || mayGoOn(asked));
     }
 
     /**
      * From when to when a replacement may have been under way. One of unknown outcome is over when
-     * a later one is: both have read and written the table's name, so that it could not take effect
-     * any more.
+     * one is that began after its client gave up: both have read and written the table's name, so
+     * that it could not take effect any more.
      */
     private static Span settled(Asked change, List<Asked> all) {
         Span span = change.span();
@@ -110,7 +123,7 @@ public final class RecordsCheck {
         }
         long until = all.stream()
                 .filter(later -> later.isOk() && replacesTable(later))
-                .filter(later -> later.span().invokeIndex() > span.invokeIndex())
+                .filter(later -> later.span().invokeIndex() > change.endIndex())
                 .mapToLong(later -> later.span().returnIndex())
                 .min()
                 .orElse(Span.NEVER);
@@ -125,6 +138,7 @@ public final class RecordsCheck {
         List<?> answer = given.value() instanceof List<?> list ? list : List.of();
         if (reads
                 && answer.isEmpty()
+                && given.endIndex() < mayLackTableFrom
                 && !List.of("read", "scan", "read-final", "ddl").contains(given.f())) {
             return Optional.of(given.f() + " found no table, though none was being replaced");
         }
@@ -140,7 +154,8 @@ public final class RecordsCheck {
             }
             case "ddl" -> {
                 // Of unknown outcome and followed by a certain one, it adds nothing to that.
-                if (replacesTable(given) && (given.isOk() || isNeverSettled(given))) {
+                if (replacesTable(given)
+                        && (given.isOk() || mayGoOn(given) || isNeverSettled(given))) {
                     keys.forEach(key -> add(asked, RowModel.CLEAR, key, Nil.NIL, Nil.NIL));
                 }
             }

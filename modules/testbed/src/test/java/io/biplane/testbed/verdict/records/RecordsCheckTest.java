@@ -206,4 +206,24 @@ class RecordsCheckTest {
 
         assertThat(SpanCounts.check(events).detail()).contains("only 0 can have been written");
     }
+
+    /** Its client tries again, or its {@code DROP} is late. */
+    @Test
+    void when_anUnknownReplacementMayOutlastACertainOne_then_itStillExcuses() {
+        event(1, Type.INVOKE, "ddl", "table");
+        ran("ddl", "table", "table");
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        event(1, Type.INFO, "ddl", "table");
+        ran("read", List.of(1L), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+
+        events.clear();
+        event(1, Type.INVOKE, "ddl", RecordsWorkload.STEP_BY_STEP);
+        event(1, Type.INFO, "ddl", RecordsWorkload.STEP_BY_STEP);
+        ran("ddl", "table", "table");
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("update", List.of(1L, "0-2"), List.of());
+        ran("read", List.of(1L), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+    }
 }
