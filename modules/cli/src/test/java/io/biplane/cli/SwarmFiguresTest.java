@@ -71,13 +71,4 @@ class SwarmFiguresTest {
                         3))
                 .contains("faults: step b fired with no seed");
     }
-
-    @Test
-    void nobody_is_served_after_an_upgrade_that_the_horizon_cuts_off() throws Exception {
-        assertThat(summary(
-                        "{ at: 5900ms, upgrade_binary: { node: n1, version: '25.4' } }",
-                        "--seeds 1..1 --gate --floor canary=0",
-                        3))
-                .contains("no run went on after its last fault");
-    }
 }

@@ -29,10 +29,13 @@ public final class Disturbances {
         return window.action().isFault() || step != null && step.disturbs();
     }
 
-    /** When the last was over in a run that ended at an instant, since zero; 0 without any. */
+    /**
+     * When the last fault was over in a run that ended at an instant, since zero; 0 without any. An
+     * administrator's work may go on meanwhile: clients do not wait for it.
+     */
     public long overAtNanos(long endNanos) {
         return windows.stream()
-                .filter(this::has)
+                .filter(window -> window.action().isFault())
                 .mapToLong(window -> whole(window).endNanos(endNanos))
                 .max()
                 .orElse(0);
