@@ -577,6 +577,15 @@ class SwarmTest {
         Session leaving = session("d");
         run(leaving, "--seeds", "1", "--floor=canary=0");
         assertThat(leaving.out()).containsPattern("served after the last fault +1 of 1");
+
+        // The quiet window starts the node; the restart, which lasts to the end, is no part of the kill.
+        Files.writeString(
+                file,
+                head + "  - { at: 100ms, kill: n3 }\n  - { at: 3900ms, restart: n3 }\n"
+                        + "budget: { quiet: [[200ms, 3800ms]] }\n");
+        Session quiet = session("e");
+        run(quiet, "--seeds", "1", "--floor=canary=0");
+        assertThat(quiet.out()).containsPattern("served after the last fault +1 of 1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.junit.Trial.Run;
 import io.biplane.junit.instance.OwnLifecycle;
 import io.biplane.junit.instance.TestBody;
@@ -146,10 +147,13 @@ record SeedInvocation(
             return "\nThis is not what @ExpectedToFail expects: it does not say '"
                     + String.join("' or '", unsaid.get().saying()) + "' of all that is broken.\n";
         }
+        if (plan.knownBug().isPresent() && failed.hasMistake()) {
+            return "\nThis is not what @ExpectedToFail expects. Mend the test.\n";
+        }
         return plan.knownBug()
                 .flatMap(failed::unexpected)
                 .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"
-                        + (thrown instanceof AssertionError
+                        + (thrown instanceof AssertionError || thrown instanceof WorkloadFailed
                                 ? ".\n"
                                 : "; if it is the bug, say throwing = "
                                         + thrown.getClass().getSimpleName() + ".class\n"))

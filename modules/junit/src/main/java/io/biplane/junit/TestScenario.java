@@ -223,6 +223,7 @@ record TestScenario(
                                 overrides())
                         : ScenarioFile.parse(path, text(), overrides());
                 List<Class<?>> own = OwnClass.require(file);
+                clients.ifPresent(named -> requireAll(named, own));
                 Map<String, List<Coverage>> sometimes = new TreeMap<>();
                 if (!path.isEmpty()) {
                     file.scenarios(file.seed())
@@ -242,6 +243,19 @@ record TestScenario(
                         (clients.isEmpty() ? "" : "with what @Clients says ")
                                 + "its scenario has mistakes\n" + invalid.getMessage());
             }
+        }
+
+        /** What {@code set} puts in the place of a load or of all checks takes those with it. */
+        private void requireAll(Clients clients, List<Class<?>> used) {
+            Stream.<Class<?>>concat(Stream.of(clients.value()), Arrays.stream(clients.checkers()))
+                    .filter(named -> !used.contains(named))
+                    .findFirst()
+                    .ifPresent(unused -> {
+                        throw TestPlan.refused(
+                                test,
+                                "@Clients names " + unused.getSimpleName()
+                                        + ", and another annotation sets what takes its place: name it there too, or take it off");
+                    });
         }
 
         private static List<String> bounds(ScenarioFile file) throws InvalidScenario {

@@ -166,7 +166,8 @@ final class Trial {
             } catch (RunCrashed crash) {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
-                return Run.of(TrialResult.crashed(seed, header, told), leader);
+                TrialResult crashed = TrialResult.crashed(seed, header, told);
+                return Run.of(leader.thrown.map(thrown -> crashed.after(plan.test(), thrown)).orElse(crashed), leader);
             }
             claims.addAll(leader.claims, leader.thrown.isEmpty());
             if (leader.thrown.isEmpty()) {
@@ -201,7 +202,7 @@ final class Trial {
                 .map(Check::label)
                 .toList();
         return result.judgedBy(result.findings().checks().stream()
-                .filter(check -> safety.contains(check.name()))
+                .filter(check -> safety.contains(check.name()) || check.isMistake())
                 .toList());
     }
 

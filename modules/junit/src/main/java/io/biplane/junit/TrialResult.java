@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.Place;
@@ -163,6 +164,15 @@ record TrialResult(
                 position);
     }
 
+    /** The same of a run whose test had failed before, and not by that. */
+    TrialResult after(TestName test, Throwable thrown) {
+        if (thrown instanceof TestAbortedException || origin().orElseThrow() == RunCrashed.origin(thrown)) {
+            return this;
+        }
+        List<Throwable> before = thrown(test, seed, run, thrown).allThrown().toList();
+        return new TrialResult(seed, verdict, kind, detail + told(test, before), run, cause, before);
+    }
+
     /** The same, told with more. */
     TrialResult with(String more) {
         return new TrialResult(seed, verdict, kind, detail + more, run, cause, besides);
@@ -195,13 +205,22 @@ record TrialResult(
 
     /** Whether this failure may be a known bug and no more, rather than a mistake of the test. */
     boolean shows(ExpectedToFail bug) {
-        return says(bug) && unexpected(bug).isEmpty();
+        return says(bug) && unexpected(bug).isEmpty() && !hasMistake();
+    }
+
+    /** Whether a table, a statement or a checker of the test's is at fault. */
+    boolean hasMistake() {
+        return run.stream()
+                .flatMap(result -> result.variants().stream())
+                .flatMap(variant -> variant.findings().checks().stream())
+                .anyMatch(CheckResult::isMistake);
     }
 
     /** The first that was thrown and cannot be a known bug, whatever it says. */
     Optional<Throwable> unexpected(ExpectedToFail bug) {
         return allThrown()
-                .filter(thrown -> !InvariantViolation.isIn(thrown))
+                .filter(thrown -> thrown instanceof WorkloadFailed || !InvariantViolation.isIn(thrown))
+                .map(thrown -> thrown instanceof WorkloadFailed && thrown.getCause() != null ? thrown.getCause() : thrown)
                 .filter(thrown ->
                         !bug.throwing().isInstance(thrown) || thrown instanceof TestMistake)
                 .findFirst();

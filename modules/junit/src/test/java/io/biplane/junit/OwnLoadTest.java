@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
@@ -288,6 +289,134 @@ class OwnLoadTest {
         @Clients(value = Fine.class, checkers = Undecided.class)
         void checker_decides_nothing(SimClock clock) {
             clock.run("1s");
+        }
+    }
+
+    static class Sees implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            return Finding.broken("the known one", 1);
+        }
+    }
+
+    static class Wordless implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            return Finding.broken(null, 1);
+        }
+    }
+
+    static class Unmade extends Sees {
+        Unmade() {
+            throw new IllegalStateException("not made");
+        }
+    }
+
+    static class Mistyped extends Small {
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return number % 2 == 0
+                    ? super.next(client, number, random)
+                    : ClientOperation.write("put", "INSERT INTO t VALUES ($1)", List.of("abc"), "");
+        }
+    }
+
+    static class ByNumbers extends Small {
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return ClientOperation.read("get", "SELECT 1", List.of(), "", rows -> Map.of(7L, "bob"));
+        }
+    }
+
+    static class AssertsAtTheEnd extends Small {
+        @Override
+        public List<ClientOperation> finalReads() {
+            throw new AssertionError("the known one");
+        }
+    }
+
+    /** Each of these was green, or ended the search without a seed. */
+    static class Hidden {
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "a bug", saying = "Fails")
+        @Clients(value = Fine.class, checkers = Fails.class)
+        void checker_throws(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail("a bug")
+        @Clients(value = Fine.class, checkers = {Sees.class, Unmade.class, Wordless.class})
+        void other_checkers_fail(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail("a bug")
+        @Clients(Throws.class)
+        void workload_throws(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail("a bug")
+        @Clients(Misspelt.class)
+        void table_is_not_made(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "a bug", saying = "the known one")
+        @Clients(Mistyped.class)
+        void values_never_fit(SimClock clock) {
+            clock.run("200ms");
+            throw new AssertionError("the known one");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @ExpectedToFail(value = "a bug", saying = "the known one")
+        @Clients(AssertsAtTheEnd.class)
+        void test_fails_before_the_run_ends(SimClock clock) {
+            clock.run("200ms");
+            throw new AssertionError("another one");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Clients(ByNumbers.class)
+        void value_is_none_of_a_history(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "expect.always=[raft_safety]")
+        @Clients(value = Fine.class, checkers = Sees.class)
+        void checker_is_replaced(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "expect.always=[not io.biplane.junit.OwnLoadTest$Fails(fine)]")
+        @Clients(Fine.class)
+        void checker_throws_under_not(SimClock clock) {
+            clock.run("200ms");
+        }
+    }
+
+    @Test
+    void mistakes_pass_for_nothing_that_is_expected() {
+        Launched launched = Launched.run(Hidden.class, folder, "biplane.shrink", "0");
+
+        assertThat(launched.lines()).filteredOn(line -> line.startsWith("failed")).hasSize(9);
+        for (String told : List.of(
+                "class 'io.biplane.junit.OwnLoadTest$Unmade' cannot be made",
+                "Wordless(fine): the checker threw NullPointerException",
+                "if it is the bug, say throwing = IllegalArgumentException.class",
+                "'put' is refused: 22P02",
+                "another one",
+                "a value of get is a Map with other keys than texts",
+                "@Clients names Sees, and another annotation sets what takes its place",
+                "not Fails(fine): the checker threw ")) {
+            assertThat(launched.messages()).anyMatch(message -> message.contains(told), told);
         }
     }
 

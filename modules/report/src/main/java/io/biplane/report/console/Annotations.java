@@ -120,9 +120,7 @@ public final class Annotations {
         int runs = 0;
         for (SeedRun run : sweep.runs()) {
             String seed = "seed " + run.seed()
-                    + sweep.header().overrides().stream()
-                            .map(flag -> " " + flag)
-                            .collect(Collectors.joining())
+                    + sweep.header().flags()
                     + sweep.flagsOf(run.seed()) + ": ";
             if (run.isStopped()) {
                 runs++;

@@ -123,7 +123,9 @@ public final class RunFiles implements AutoCloseable {
     }
 
     private static void value(JsonGenerator out, Object value) throws IOException {
-        if (value instanceof Long number) {
+        if (value == null) {
+            out.writeNull();
+        } else if (value instanceof Long number) {
             out.writeNumber(number);
         } else if (value instanceof Boolean flag) {
             out.writeBoolean(flag);

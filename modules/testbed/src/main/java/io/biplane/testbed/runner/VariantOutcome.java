@@ -366,7 +366,7 @@ final class VariantOutcome {
             case TENANT_ISOLATION ->
                 ofEach(world, cluster -> watched(world.isolation(cluster).checkCount()));
             case CLUSTER_ISOLATION -> watched(world.clusters().isolation().checkCount());
-            case EFFECTIVE_SETTINGS -> watched(world.settingsChecked());
+            case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
             case NO_LOST_WRITES,
                     LINEARIZABLE,
@@ -430,6 +430,18 @@ final class VariantOutcome {
                 ? new Finding(Outcome.UNKNOWN, "nothing was there to check", OptionalLong.empty())
                 : new Finding(
                         Outcome.HELD, "checked " + checkCount + " times", OptionalLong.empty());
+    }
+
+    private static Finding effectiveSettings(World world) {
+        Finding found = watched(world.settingsChecked());
+        List<String> silent = world.clustersWithoutSettings();
+        return silent.isEmpty()
+                ? found
+                : new Finding(
+                        Outcome.UNKNOWN,
+                        found.detail() + "; whether every change has arrived is not known: "
+                                + String.join(", ", silent) + " did not answer at the end",
+                        OptionalLong.empty());
     }
 
     private Finding versionOrder(World world) {

@@ -282,12 +282,11 @@ final class VerbExecutor {
     private Optional<Firing> later(Firing firing) {
         TimelineStep step = firing.step();
         List<String> before = firing.sides().stream().flatMap(List::stream).toList();
-        boolean isKept = step.drawsNode()
+        // A side of a cut may have a node that is down; a fault of one node needs it to run.
+        boolean hasLostNode = firing.sides().size() == 1
                 && world.clusters().nodes().stream()
-                        .allMatch(node -> node.isRunning()
-                                || firing.sides().size() > 1
-                                || !before.contains(node.name()))
-                && objection(firing).isPresent();
+                        .anyMatch(node -> !node.isRunning() && before.contains(node.name()));
+        boolean isKept = step.drawsNode() && !hasLostNode && objection(firing).isPresent();
         return isKept || firing.sides().isEmpty()
                 ? Optional.of(firing)
                 : resolve(step, firing.progress(), node -> before.contains(node.name()))

@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner;
 
+import java.util.SortedMap;
+import java.util.TreeSet;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.DeviceSpec;
@@ -54,6 +56,9 @@ final class World {
     private final Map<String, TenantIsolation> isolations = new TreeMap<>();
 
     private final EffectiveSettings settings = new EffectiveSettings();
+
+    /** Clusters whose stored settings could not be read at the end. */
+    private final TreeSet<String> withoutSettings = new TreeSet<>();
 
     private final Loads loads;
 
@@ -172,38 +177,40 @@ final class World {
 
     /**
      * Holds that every server comes to work by the settings that are stored, if the scenario asks
-     * for {@code effective_settings}; drives the simulation. For when all is healed.
+     * for {@code effective_settings}; drives the simulation. For when all is healed (decision 0367).
      */
     void awaitSettings() {
         for (SimCluster cluster : clusters.all()) {
             for (String name : settings.virtualClusters()) {
-                int waited = 0;
-                while (behindInSettings(cluster, name).isPresent()
-                        && waited++ < SETTINGS_PATIENCE_SECONDS) {
+                Optional<String> behind = behindInSettings(cluster, name);
+                for (int i = 0; behind.isPresent() && i < SETTINGS_PATIENCE_SECONDS; i++) {
                     simulation.runFor(1_000_000_000L);
+                    behind = behindInSettings(cluster, name);
                 }
-                if (waited > SETTINGS_PATIENCE_SECONDS) {
-                    behindInSettings(cluster, name)
-                            .ifPresent(words -> simulation.check(() -> {
-                                throw new InvariantViolation("with all healed " + words);
-                            }));
-                }
+                behind.ifPresent(words -> simulation.check(() -> {
+                    throw new InvariantViolation("with all healed " + words);
+                }));
             }
         }
     }
 
-    /** Nothing can be said of a cluster that does not answer. */
+    /** Nothing can be said of a cluster that does not answer; that is kept in mind. */
     private Optional<String> behindInSettings(SimCluster cluster, String virtualCluster) {
         List<String> hosts = cluster.nodes().stream()
                 .filter(node -> node.isReady() && node.location().isMember())
                 .filter(node -> node.hasSqlServer(virtualCluster))
                 .map(SimNode::name)
                 .toList();
-        return hosts.isEmpty()
+        if (hosts.isEmpty() && cluster.nodes().stream().anyMatch(SimNode::isReady)) {
+            return Optional.empty();
+        }
+        Optional<SortedMap<String, String>> stored = hosts.isEmpty()
                 ? Optional.empty()
-                : new Statements(cluster)
-                        .overrides(virtualCluster)
-                        .flatMap(imposed -> settings.behind(virtualCluster, hosts, imposed));
+                : new Statements(cluster).overrides(virtualCluster);
+        if (stored.isEmpty()) {
+            withoutSettings.add(clusters.all().size() == 1 ? "the cluster" : cluster.name());
+        }
+        return stored.flatMap(imposed -> settings.behind(virtualCluster, hosts, imposed));
     }
 
     /** Which nodes ended themselves while the cluster was set up, and why. */
@@ -259,6 +266,11 @@ final class World {
     /** The watch over the wall between the virtual clusters of a cluster, on in every run. */
     TenantIsolation isolation(SimCluster cluster) {
         return isolations.get(cluster.name());
+    }
+
+    /** The clusters of which {@link #awaitSettings} could not tell, as a sentence names them. */
+    List<String> clustersWithoutSettings() {
+        return List.copyOf(withoutSettings);
     }
 
     /** How many values of settings were held against the rows; none unless the scenario asks. */

@@ -1,5 +1,6 @@
 package io.biplane.testbed.verdict;
 
+import java.util.Objects;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
 
@@ -25,6 +26,9 @@ public record Finding(
         List<HistoryEvent> witnesses,
         String signature) {
     public Finding {
+        Objects.requireNonNull(outcome, "a finding needs an outcome");
+        Objects.requireNonNull(detail, "a finding needs words");
+        Objects.requireNonNull(signature, "a finding needs a signature");
         witnesses = List.copyOf(witnesses);
     }
 

@@ -32,7 +32,25 @@ public record CheckResult(
     /** The signature of a check with {@code not} that holds. */
     public static final String NOT_BROKEN = "holds, and was expected to be broken";
 
+    /** The signature of a checker of one's own that has come to no finding. */
+    public static final String CHECKER_FAILED = "the checker itself has failed";
+
+    /** Name of the check that a cluster can be set up as it is written. */
+    public static final String SET_UP = "set_up";
+
     private static final String STRICT = "strict ";
+    private static final String STATEMENTS = "statements(";
+
+    /** Name of the check that no statement of a load is refused for what it says. */
+    public static String nameOfStatements(String load) {
+        return STATEMENTS + load + ")";
+    }
+
+    /** Whether it is broken by what the user has written, and says nothing of what is simulated. */
+    public boolean isMistake() {
+        return outcome == Outcome.BROKEN
+                && (name.equals(SET_UP) || name.startsWith(STATEMENTS) || signature.equals(CHECKER_FAILED));
+    }
 
     /** Name of the check that a step has happened as written. */
     public static String nameOfStrict(String step) {

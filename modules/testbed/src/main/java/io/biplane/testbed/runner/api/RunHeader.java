@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.api;
 
+import java.util.stream.Collectors;
 import io.biplane.scenario.model.Scenario;
 
 import java.util.List;
@@ -44,11 +45,12 @@ public record RunHeader(
 
     /** What to type to do something with this file, changed as it was, and a seed. */
     public String command(String verb, long seed) {
-        StringBuilder command =
-                new StringBuilder("biplane ").append(verb).append(' ').append(ShellWord.of(file));
-        command.append(" --seed ").append(seed);
-        overrides.forEach(flag -> command.append(' ').append(flag));
-        return command.toString();
+        return "biplane " + verb + " " + ShellWord.of(file) + " --seed " + seed + flags();
+    }
+
+    /** The {@link #overrides} as they end a command, each behind a space. */
+    public String flags() {
+        return overrides.stream().map(flag -> " " + flag).collect(Collectors.joining());
     }
 
     /** The same run with one of its variants alone. */

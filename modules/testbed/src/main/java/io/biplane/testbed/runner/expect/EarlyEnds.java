@@ -19,7 +19,7 @@ public final class EarlyEnds {
     /** A cluster that cannot be set up as it is written. */
     public static CheckResult check(Scenario scenario, SetUpFailed failure) {
         return new CheckResult(
-                "set_up",
+                CheckResult.SET_UP,
                 CheckResult.Kind.ALWAYS,
                 Outcome.BROKEN,
                 failure.getMessage(),

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.own;
 
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
@@ -83,20 +84,27 @@ public record OwnClass<T>(String name, Class<T> kind) {
 
     /**
      * What a class finds in a history. A checker that throws has not shown that anything holds, and
-     * its run has a report all the same.
+     * its run has a report all the same. Only by an assertion has it shown that anything is broken.
      */
     public static Finding check(String name, List<HistoryEvent> history) {
         OwnClass<HistoryChecker> checker = new OwnClass<>(name, HistoryChecker.class);
         try {
             Finding found = checker.create().check(history);
             return found == null
-                    ? undated("the checker returned null, which is no Finding")
+                    ? failed("the checker returned null, which is no Finding")
                     : found;
         } catch (Unfit unfit) {
-            return Finding.unknown(unfit.getMessage() + ": " + unfit.remedy);
-        } catch (RuntimeException | Error thrown) {
-            return undated("the checker threw " + checker.told(thrown));
+            return failed(unfit.getMessage() + ": " + unfit.remedy);
+        } catch (AssertionError asserted) {
+            return undated("the checker threw " + checker.told(asserted));
+        } catch (Exception | Error thrown) {
+            // Other languages of the JVM throw checked exceptions without a word.
+            return failed("the checker threw " + checker.told(thrown));
         }
+    }
+
+    private static Finding failed(String mistake) {
+        return undated(mistake).signed(CheckResult.CHECKER_FAILED);
     }
 
     private static Finding undated(String mistake) {

@@ -1,5 +1,8 @@
 package io.biplane.testbed.runner.own;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Map;
 import io.biplane.base.random.SimRandom;
 import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.workload.ClientOperation;
@@ -33,30 +36,58 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
     }
 
     private ClientOperation watched(ClientOperation next) {
+        SortedMap<String, Object> refusals = new TreeMap<>();
+        next.refusals().forEach((state, value) -> refusals.put(state, recorded(next.f(), value)));
         return new ClientOperation(
                 next.f(),
                 next.writes(),
-                next.invoked(),
+                recorded(next.f(), next.invoked()),
                 next.unit(),
                 (Step.Statement) watched(next.f(), next.first()),
-                next.refusals());
+                refusals);
+    }
+
+    /** As a history's file gives it back: a checker has to find the same in both. */
+    private Object recorded(String f, Object value) {
+        if (value instanceof Integer number) {
+            return (long) number;
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().map(item -> recorded(f, item)).toList();
+        }
+        if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
+            SortedMap<String, Object> sorted = new TreeMap<>();
+            map.forEach((key, item) -> sorted.put((String) key, recorded(f, item)));
+            return sorted;
+        }
+        if (value == null || value instanceof Long || value instanceof String || value instanceof Boolean) {
+            return value;
+        }
+        throw new WorkloadFailed(
+                "a value of no history from " + own.simpleName(),
+                own.simpleName() + ": a value of " + f + " is "
+                        + (value instanceof Map ? "a Map with other keys than texts" : "a " + value.getClass().getSimpleName())
+                        + "; a history has Long, String, Boolean, null, and Lists and Maps by String of these",
+                null);
     }
 
     /** What is made of rows is the user's, too. */
     private Step watched(String f, Step step) {
+        if (step instanceof Step.Result result) {
+            return new Step.Result(recorded(f, result.value()));
+        }
         if (step instanceof Step.Think think) {
             return new Step.Think(think.time(), (Step.Statement) watched(f, think.next()));
         }
-        return step instanceof Step.Statement statement
-                ? new Step.Statement(
+        Step.Statement statement = (Step.Statement) step;
+        return new Step.Statement(
                         statement.sql(),
                         statement.params(),
                         rows -> watched(
                                 f,
                                 ask(
                                         "what follows in " + f,
-                                        () -> statement.then().apply(rows))))
-                : step;
+                                        () -> statement.then().apply(rows))));
     }
 
     @Override
@@ -80,7 +111,7 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         T given;
         try {
             given = answer.get();
-        } catch (RuntimeException | Error thrown) {
+        } catch (Exception | Error thrown) {
             throw new WorkloadFailed(
                     thrown.getClass().getSimpleName() + " in " + own.simpleName(),
                     own.simpleName() + ": " + what + " threw " + own.told(thrown),

@@ -19,11 +19,14 @@ import java.util.stream.Collectors;
  */
 public final class WrongStatements {
 
-    /** Source: PostgreSQL's classes of errors: syntax and names, and what is not supported. */
-    private static final List<String> CLASSES = List.of("42", "0A");
+    /** Source: PostgreSQL's classes of errors: syntax and names, what is not supported, values that do not fit, a NULL where none may be. */
+    private static final List<String> CLASSES = List.of("42", "0A", "22", "23502");
 
-    /** A step may drop a table, or revoke a privilege, for a while. */
-    private static final List<String> PASSING = List.of("42P01", "42501");
+    /**
+     * These count only of an operation that never succeeds: a step may drop a table, or revoke a
+     * privilege, for a while, and whether a value fits may depend on the rows.
+     */
+    private static final List<String> PASSING = List.of("42P01", "42501", "22", "23502");
 
     private WrongStatements() {}
 
@@ -45,7 +48,7 @@ public final class WrongStatements {
                         || PASSING.stream().noneMatch(event.error()::startsWith))
                 .findFirst()
                 .map(event -> new CheckResult(
-                        "statements(" + load.name() + ")",
+                        CheckResult.nameOfStatements(load.name()),
                         CheckResult.Kind.ALWAYS,
                         Outcome.BROKEN,
                         "'" + event.f() + "' is refused: " + event.error()

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
@@ -16,11 +17,13 @@ import java.util.TreeMap;
 public final class Disturbances {
     private final Map<String, TimelineStep> steps = new TreeMap<>();
     private final List<FaultWindow> windows;
+    private final List<FaultBudget.Quiet> quiet;
 
     /** @param windows what the scenario's steps did, in the order they fired */
     public Disturbances(Scenario scenario, List<FaultWindow> windows) {
         scenario.timeline().forEach(step -> steps.put(step.id(), step));
         this.windows = List.copyOf(windows);
+        this.quiet = scenario.expectations().budget().quiet();
     }
 
     /** Whether it is of a fault, or of a step that {@link TimelineStep#disturbs}. */
@@ -41,7 +44,7 @@ public final class Disturbances {
                 .orElse(0);
     }
 
-    /** A kill without {@code for} is a moment, unless a later step starts its node again. */
+    /** A kill without {@code for} is a moment, unless a later step starts its node again, before a quiet window has. */
     FaultWindow whole(FaultWindow window) {
         TimelineStep step = steps.get(window.step());
         if (step == null || step.verb().effect() != VerbFacts.Effect.ENDS || window.lasting()) {
@@ -50,6 +53,9 @@ public final class Disturbances {
         return windows.subList(windows.indexOf(window) + 1, windows.size()).stream()
                 .filter(later -> startsAgain(later, step, window))
                 .findFirst()
+                .filter(start -> quiet.stream()
+                        .map(FaultBudget.Quiet::fromNanos)
+                        .noneMatch(at -> window.fromNanos() < at && at <= start.fromNanos()))
                 .map(start -> new FaultWindow(
                         window.step(),
                         window.action(),

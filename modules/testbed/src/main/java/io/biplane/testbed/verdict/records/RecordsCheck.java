@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  * and no others, and the secondary index agreed with the table.
  */
 public final class RecordsCheck {
+    private static final List<String> READS = List.of("read", "scan", "read-final");
+
     /** A second or two of one core. Our choice: a swarm judges a history for each seed. */
     private static final Limits LIMITS = new Limits(200_000_000L, 256L << 20);
 
@@ -57,7 +59,7 @@ public final class RecordsCheck {
 
     private RecordsCheck(List<Asked> all, List<Long> known) {
         for (Asked asked : all) {
-            boolean writes = !List.of("read", "scan", "read-final").contains(asked.f());
+            boolean writes = !READS.contains(asked.f());
             if (writes && asked.begin().value() instanceof List<?> given && given.size() > 1) {
                 keys.add((Long) given.get(0));
                 written.putIfAbsent(
@@ -139,7 +141,7 @@ public final class RecordsCheck {
         if (reads
                 && answer.isEmpty()
                 && given.endIndex() < mayLackTableFrom
-                && !List.of("read", "scan", "read-final", "ddl").contains(given.f())) {
+                && !READS.contains(given.f()) && !given.f().equals("ddl")) {
             return Optional.of(given.f() + " found no table, though none was being replaced");
         }
         switch (given.f()) {
