@@ -459,4 +459,22 @@ class SwarmMishapsTest {
         assertThat(current().resolve(report)).hasContent("of the first process");
         assertThat(current().resolve("journal.jsonl")).content().hasLineCount(2);
     }
+
+    @Test
+    @Tag("slow")
+    void a_confirmation_that_was_owed_is_written_down_and_waits_for_a_budget() throws IOException {
+        String file = file("bad.yaml", BROKEN);
+        told(interruptedAt(2), 130, file, "--seeds=1..2");
+        Path journal = current().resolve("journal.jsonl");
+        Files.writeString(journal, Files.readString(journal).replace("SAME", "MISSING"));
+
+        AtomicLong now = new AtomicLong();
+        Session late =
+                session(new Session().with(() -> now.addAndGet(120_000_000_000L)), seed -> {});
+        told(late, 1, file, "--seeds=1..2", "--budget=1m", "--resume=" + current());
+        assertThat(current().resolve("failures/bad-s1")).doesNotExist();
+
+        told(interruptedAt(2), 130, file, "--seeds=1..2", "--resume=" + current());
+        assertThat(current().resolve("journal.jsonl")).content().contains("SAME");
+    }
 }

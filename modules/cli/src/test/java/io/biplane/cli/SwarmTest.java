@@ -578,7 +578,8 @@ class SwarmTest {
         run(leaving, "--seeds", "1", "--floor=canary=0");
         assertThat(leaving.out()).containsPattern("served after the last fault +1 of 1");
 
-        // The quiet window starts the node; the restart, which lasts to the end, is no part of the kill.
+        // The quiet window starts the node; the restart, which lasts to the end, is no part of the
+        // kill.
         Files.writeString(
                 file,
                 head + "  - { at: 100ms, kill: n3 }\n  - { at: 3900ms, restart: n3 }\n"

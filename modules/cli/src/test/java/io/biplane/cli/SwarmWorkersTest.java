@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -234,6 +236,42 @@ class SwarmWorkersTest {
         assertThat(made).startsWith(4L).doesNotContain(1L);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "17173, 127.0.0.1:17173",
+        "db-1.example, db-1.example:0",
+        "192.0.2.2:7, 192.0.2.2:7",
+        "fd00::2, [fd00::2]:0",
+        "[fd00::2], [fd00::2]:0",
+        "[fd00::2]:7, [fd00::2]:7"
+    })
+    void a_worker_listens_where_it_is_told_to(String written, String meant) {
+        assertThat(HostPort.parseWithAnyPort(written)).hasToString(meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7070, 7070, leave the port out",
+        "my host:7070, 127.0.0.1, is no address",
+        "http://127.0.0.1:7070, 127.0.0.1, is no address"
+    })
+    @Timeout(30)
+    void a_worker_does_not_wait_where_no_swarm_can_be(String join, String bind, String told) {
+        Session worker = new Session().with("BIPLANE_OUT", folder.toString());
+        assertThat(worker.run("worker", "--join", join, "--bind", bind)).isEqualTo(2);
+        assertThat(worker.err()).contains(told);
+    }
+
+    @Test
+    void a_swarm_whose_files_no_worker_could_be_sent_does_not_wait_for_one() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("long.yaml"), SMALL + ("#".repeat(999) + "\n").repeat(2200));
+        Session swarm = new Session().with("BIPLANE_OUT", folder.toString());
+        assertThat(swarm.run("swarm", file.toString(), "--jobs=0", "--bind=0", "--budget=20s"))
+                .isEqualTo(2);
+        assertThat(swarm.err()).contains("make several swarms of them");
+    }
+
     @Test
     void the_help_says_what_there_is() throws Exception {
         Session session = new Session();
@@ -258,7 +296,7 @@ class SwarmWorkersTest {
             assertThat(late.err())
                     .contains("cannot listen at " + address, "port 0 is any free one");
             Session worker = new Session().with("BIPLANE_OUT", folder.toString());
-            assertThat(worker.run("worker", "--join", address, "--bind", address))
+            assertThat(worker.run("worker", "--join", "127.0.0.1:1", "--bind", address))
                     .isEqualTo(2);
             assertThat(worker.err())
                     .contains("--bind: cannot listen at " + address, "port 0 is any free one");

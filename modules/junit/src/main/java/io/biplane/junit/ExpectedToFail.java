@@ -27,7 +27,8 @@ public @interface ExpectedToFail {
 
     /**
      * What the test throws when it shows the bug. A check or an invariant that is broken shows it
-     * too; any other exception is a failure as in any test, also one of a workload or a checker; so is a statement that is refused.
+     * too; any other exception is a failure as in any test, also one of a workload or a checker; so
+     * is a statement that is refused.
      */
     Class<? extends Throwable> throwing() default AssertionError.class;
 

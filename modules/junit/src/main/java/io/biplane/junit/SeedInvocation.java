@@ -1,6 +1,5 @@
 package io.biplane.junit;
 
-import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.junit.Trial.Run;
 import io.biplane.junit.instance.OwnLifecycle;
 import io.biplane.junit.instance.TestBody;
@@ -11,6 +10,7 @@ import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
 import io.biplane.report.past.TestFolder;
 import io.biplane.testbed.runner.api.ReportWriter;
+import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.extension.Extension;

@@ -167,7 +167,11 @@ final class Trial {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
                 TrialResult crashed = TrialResult.crashed(seed, header, told);
-                return Run.of(leader.thrown.map(thrown -> crashed.after(plan.test(), thrown)).orElse(crashed), leader);
+                return Run.of(
+                        leader.thrown
+                                .map(thrown -> crashed.after(plan.test(), thrown))
+                                .orElse(crashed),
+                        leader);
             }
             claims.addAll(leader.claims, leader.thrown.isEmpty());
             if (leader.thrown.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.biplane.junit;
 
-import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.Place;
@@ -14,6 +13,7 @@ import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -166,11 +166,13 @@ record TrialResult(
 
     /** The same of a run whose test had failed before, and not by that. */
     TrialResult after(TestName test, Throwable thrown) {
-        if (thrown instanceof TestAbortedException || origin().orElseThrow() == RunCrashed.origin(thrown)) {
+        if (thrown instanceof TestAbortedException
+                || origin().orElseThrow() == RunCrashed.origin(thrown)) {
             return this;
         }
         List<Throwable> before = thrown(test, seed, run, thrown).allThrown().toList();
-        return new TrialResult(seed, verdict, kind, detail + told(test, before), run, cause, before);
+        return new TrialResult(
+                seed, verdict, kind, detail + told(test, before), run, cause, before);
     }
 
     /** The same, told with more. */
@@ -219,8 +221,11 @@ record TrialResult(
     /** The first that was thrown and cannot be a known bug, whatever it says. */
     Optional<Throwable> unexpected(ExpectedToFail bug) {
         return allThrown()
-                .filter(thrown -> thrown instanceof WorkloadFailed || !InvariantViolation.isIn(thrown))
-                .map(thrown -> thrown instanceof WorkloadFailed && thrown.getCause() != null ? thrown.getCause() : thrown)
+                .filter(thrown ->
+                        thrown instanceof WorkloadFailed || !InvariantViolation.isIn(thrown))
+                .map(thrown -> thrown instanceof WorkloadFailed && thrown.getCause() != null
+                        ? thrown.getCause()
+                        : thrown)
                 .filter(thrown ->
                         !bug.throwing().isInstance(thrown) || thrown instanceof TestMistake)
                 .findFirst();

@@ -1,6 +1,5 @@
 package io.biplane.junit;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Clients and checkers of a test's own are run, judged and told as those that Biplane has. */
@@ -324,7 +324,8 @@ class OwnLoadTest {
     static class ByNumbers extends Small {
         @Override
         public ClientOperation next(int client, long number, SimRandom random) {
-            return ClientOperation.read("get", "SELECT 1", List.of(), "", rows -> Map.of(7L, "bob"));
+            return ClientOperation.read(
+                    "get", "SELECT 1", List.of(), "", rows -> Map.of(7L, "bob"));
         }
     }
 
@@ -346,7 +347,9 @@ class OwnLoadTest {
 
         @BiplaneTest(seeds = 1)
         @ExpectedToFail("a bug")
-        @Clients(value = Fine.class, checkers = {Sees.class, Unmade.class, Wordless.class})
+        @Clients(
+                value = Fine.class,
+                checkers = {Sees.class, Unmade.class, Wordless.class})
         void other_checkers_fail(SimClock clock) {
             clock.run("200ms");
         }
@@ -406,7 +409,9 @@ class OwnLoadTest {
     void mistakes_pass_for_nothing_that_is_expected() {
         Launched launched = Launched.run(Hidden.class, folder, "biplane.shrink", "0");
 
-        assertThat(launched.lines()).filteredOn(line -> line.startsWith("failed")).hasSize(9);
+        assertThat(launched.lines())
+                .filteredOn(line -> line.startsWith("failed"))
+                .hasSize(9);
         for (String told : List.of(
                 "class 'io.biplane.junit.OwnLoadTest$Unmade' cannot be made",
                 "Wordless(fine): the checker threw NullPointerException",

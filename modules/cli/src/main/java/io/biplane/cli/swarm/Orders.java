@@ -3,10 +3,7 @@ package io.biplane.cli.swarm;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.scenario.language.ScenarioFile;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -52,13 +49,10 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
      *
      * @param explores whether later runs depend on earlier ones
      */
-    ToWorker.Order order(String build, List<String> flags, long seedBudgetNanos, boolean explores)
-            throws IOException {
-        List<ToWorker.File> texts = new ArrayList<>();
-        for (ScenarioFile file : files) {
-            texts.add(new ToWorker.File(
-                    file.file(), Files.readString(Path.of(file.file()), StandardCharsets.UTF_8)));
-        }
+    ToWorker.Order order(String build, List<String> flags, long seedBudgetNanos, boolean explores) {
+        List<ToWorker.File> texts = files.stream()
+                .map(file -> new ToWorker.File(file.file(), file.text()))
+                .toList();
         MessageDigest digest = sha();
         add(digest, build);
         add(digest, explores ? "explores" : "");

@@ -2,6 +2,7 @@ package io.biplane.cli.swarm;
 
 import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
+import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.swarm.SwarmRun.Confirmation;
 import io.biplane.testbed.runner.swarm.SwarmRun.Verdict;
@@ -72,6 +73,14 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
                             : run;
                 })
                 .toList();
+    }
+
+    /** How many runs were to be made again, and were not. */
+    static long missing(Swarm swarm) {
+        return swarm.runs().stream()
+                .filter(run -> run.verdict() != Verdict.BROKEN
+                        && run.confirmation() == Confirmation.MISSING)
+                .count();
     }
 
     private static Confirmation compare(SwarmRun run, SwarmRun again) {

@@ -146,19 +146,12 @@ final class SwarmRunner {
         boolean isWhole = swarm.runs().size() == swarm.wanted()
                 && swarm.runs().stream().allMatch(run -> run.run().isPresent())
                 && !(isLate && swarm.runs().stream().anyMatch(Confirming::isOwed))
-                && !(flags.isGate() && (isLate || unrepeated(swarm) > 0));
+                && !(flags.isGate() && (isLate || Repetition.missing(swarm) > 0));
         if (code == ExitCode.INTERRUPTED) {
             tell("go on with --resume " + ShellWord.of(journal.path().getParent()));
         } else if (isWhole) {
             journal.end();
         }
-    }
-
-    private static long unrepeated(Swarm swarm) {
-        return swarm.runs().stream()
-                .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN
-                        && run.confirmation() == SwarmRun.Confirmation.MISSING)
-                .count();
     }
 
     private Confirming confirming(Swarm asked, Plan plan, RunFolder folder) {
@@ -171,7 +164,7 @@ final class SwarmRunner {
     private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate) {
         List<String> missed =
                 new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
-        long unrepeated = unrepeated(swarm);
+        long unrepeated = Repetition.missing(swarm);
         if (environment.interruption().isRequested()) {
             missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted()
                     + " runs");
@@ -445,8 +438,17 @@ final class SwarmRunner {
         /** Takes the runs of an earlier process, which the journal has already. */
         void resume(Plan plan) throws IOException {
             for (SwarmRun run : plan.known()) {
-                keep(confirming.of(run, plan.earlier().orElseThrow()), false);
+                boolean isPutOff = Confirming.isOwed(run) && isOver();
+                SwarmRun now =
+                        isPutOff ? run : confirming.of(run, plan.earlier().orElseThrow());
+                keep(now, now.confirmation() != run.confirmation());
             }
+        }
+
+        /** Whether no more processes are started to confirm what has waited. */
+        private boolean isOver() {
+            return environment.interruption().isRequested()
+                    || environment.nanos().getAsLong() - startedAtNanos > flags.budgetNanos();
         }
 
         void ended(SwarmRun run) {
@@ -464,8 +466,7 @@ final class SwarmRunner {
 
         /** Its turn has come. Workers may find more than can be confirmed within the budget. */
         void settle(SwarmRun run) {
-            boolean isLate = environment.nanos().getAsLong() - startedAtNanos > flags.budgetNanos();
-            boolean isConfirmed = run.verdict() == SwarmRun.Verdict.BROKEN && !isLate;
+            boolean isConfirmed = run.verdict() == SwarmRun.Verdict.BROKEN && !isOver();
             keep(isConfirmed ? confirming.of(run) : Confirming.putOff(run), isConfirmed);
         }
 

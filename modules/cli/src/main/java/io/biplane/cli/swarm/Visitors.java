@@ -3,11 +3,13 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.clustered.coordinator.Results;
 import io.biplane.clustered.coordinator.SwarmCoordinator;
+import io.biplane.clustered.message.Json;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +24,9 @@ import java.util.function.Consumer;
  * failure is confirmed by another machine.
  */
 final class Visitors implements Results, AutoCloseable {
+    /** Of a frame, what is left to addresses and headers. Our choice. */
+    private static final int ENVELOPE_BYTES = 8192;
+
     private final PrintStream err;
     private final Consumer<SwarmRun> receive;
     private final Consumer<SwarmRun> settle;
@@ -57,6 +62,13 @@ final class Visitors implements Results, AutoCloseable {
 
     /** Begins to listen. */
     void invite(HostPort bind, SwarmCoordinator.Work work) {
+        int orderBytes = Json.write(work.order()).getBytes(StandardCharsets.UTF_8).length;
+        if (orderBytes > ClusterSystem.FRAME_BYTES_MAX - ENVELOPE_BYTES) {
+            throw CommandFailure.usage("--bind: the files have " + orderBytes / 1024
+                    + " KiB together, and a worker can be sent "
+                    + (ClusterSystem.FRAME_BYTES_MAX - ENVELOPE_BYTES) / 1024
+                    + "; make several swarms of them");
+        }
         try {
             coordinators.add(SwarmCoordinator.start(bind, work, this));
         } catch (ClusterSystem.CannotListen taken) {
@@ -88,6 +100,11 @@ final class Visitors implements Results, AutoCloseable {
             failures.add(failed);
             isBroken.set(true);
         }
+    }
+
+    @Override
+    public boolean hasLostAny() {
+        return !failures.isEmpty();
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /** {@code biplane worker}: makes runs for a swarm on another machine. */
 @Command(
@@ -69,14 +70,21 @@ public final class WorkerCommand implements Callable<Integer> {
     public Integer call() {
         int slots = Jobs.of(jobs);
         SwarmWorker.Settings settings = new SwarmWorker.Settings(
-                address("--join", join),
-                address("--bind", bind.matches(".*:[0-9]+") ? bind : bind + ":0"),
+                address("--join", () -> HostPort.parse(join)),
+                address("--bind", () -> HostPort.parseWithAnyPort(bind)),
                 BuildId.running(),
                 slots,
                 out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")))
                         .resolve("worker"));
         if (settings.coordinator().port() == 0) {
             throw CommandFailure.usage("--join needs the port that the swarm has told, not 0");
+        }
+        if (settings.coordinator().equals(settings.bind())) {
+            throw CommandFailure.usage("--bind is where this worker listens, and " + settings.bind()
+                    + " is the swarm's address; leave the port out");
+        }
+        if (!settings.coordinator().isKnown()) {
+            tell("this machine knows no host '" + settings.coordinator().host() + "' so far");
         }
         if (settings.bind().isLoopback() && !settings.coordinator().isLoopback()) {
             throw CommandFailure.usage("a swarm at " + settings.coordinator()
@@ -105,9 +113,9 @@ public final class WorkerCommand implements Callable<Integer> {
         }
     }
 
-    private static HostPort address(String flag, String text) {
+    private static HostPort address(String flag, Supplier<HostPort> read) {
         try {
-            return HostPort.parse(text);
+            return read.get();
         } catch (IllegalArgumentException wrong) {
             throw CommandFailure.usage(flag + ": " + wrong.getMessage());
         }

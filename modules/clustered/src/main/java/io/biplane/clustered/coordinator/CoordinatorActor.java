@@ -130,7 +130,7 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
             results.ended(ended.job(), ended.run());
         }
         Enlisted worker = workers.get(ended.worker());
-        if (worker != null) {
+        if (worker != null && !results.hasLostAny()) {
             worker.actor().tell(new ToWorker.Kept(ended.order(), ended.job()));
         }
         supply();

@@ -7,6 +7,11 @@ public interface Results {
     /** The first result of a run, not confirmed. */
     void ended(int job, SwarmRun run);
 
+    /** Whether one may not have been kept; from then on workers keep theirs. */
+    default boolean hasLostAny() {
+        return false;
+    }
+
     /** A worker takes part; told once for each time it comes. */
     void joined(String worker, int slots);
 

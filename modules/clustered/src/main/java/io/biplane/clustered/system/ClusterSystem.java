@@ -35,6 +35,12 @@ public final class ClusterSystem {
         }
     }
 
+    /**
+     * The longest message, in bytes. A broken run's witness may be long, and so may a scenario
+     * file.
+     */
+    public static final int FRAME_BYTES_MAX = 2 << 20;
+
     private ClusterSystem() {}
 
     /**
@@ -49,6 +55,8 @@ public final class ClusterSystem {
                 at.host(),
                 "akka.remote.artery.canonical.port",
                 at.port(),
+                "akka.remote.artery.advanced.maximum-frame-size",
+                FRAME_BYTES_MAX,
                 "akka.cluster.roles",
                 List.of(role)));
         Config config = own.withFallback(ConfigFactory.parseResources(

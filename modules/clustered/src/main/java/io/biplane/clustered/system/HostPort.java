@@ -2,6 +2,7 @@ package io.biplane.clustered.system;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public record HostPort(String host, int port) {
     private static final int PORT_MAX = 65_535;
-    private static final Pattern TEXT = Pattern.compile("(?:(.+):)?([0-9]{1,5})");
+    private static final Pattern TEXT = Pattern.compile(
+            "(?:([\\w.-]+|\\[[\\w:.%]+]|[\\w.%]*:[\\w:.%]*:[\\w:.%]*):)?([0-9]{1,5})");
 
     /**
      * Reads {@code HOST:PORT}, or {@code PORT} for this machine alone.
@@ -32,15 +34,33 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("nobody can reach '" + text
                     + "'; write the one address under which the others reach that machine");
         }
-        return new HostPort(host, Integer.parseInt(parts.group(2)));
+        boolean isBare = host.contains(":") && !host.startsWith("[");
+        return new HostPort(isBare ? "[" + host + "]" : host, Integer.parseInt(parts.group(2)));
+    }
+
+    /**
+     * The same where the port may be left out, for any free one. An address of IPv6 that has a port
+     * stands in brackets.
+     */
+    public static HostPort parseWithAnyPort(String text) {
+        return parse(text.matches("([^:]*:|\\[.*]:)?[0-9]+") ? text : text + ":0");
+    }
+
+    /** Whether its name means a machine, as far as this one knows now. */
+    public boolean isKnown() {
+        return address().isPresent();
     }
 
     /** Whether nobody on another machine can reach it. A name that means nothing can be reached. */
     public boolean isLoopback() {
+        return address().filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    private Optional<InetAddress> address() {
         try {
-            return InetAddress.getByName(host).isLoopbackAddress();
+            return Optional.of(InetAddress.getByName(host));
         } catch (UnknownHostException unknown) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,15 +121,16 @@ class SpoolTest {
     }
 
     /** This worker can make no run, so the coordinator's result is that of the process before. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("slow")
     @Timeout(60)
     void the_next_process_sends_what_the_last_made_and_forgets_it_when_it_has_arrived(
-            @TempDir Path folder) throws Exception {
+            boolean isLost, @TempDir Path folder) throws Exception {
         Path file = work(folder, 0);
         Leases leases = new Leases(1, Set.of());
         leases.open(1);
-        Arrived arrived = new Arrived(new LinkedBlockingQueue<>());
+        Arrived arrived = new Arrived(new LinkedBlockingQueue<>(), isLost);
         FutureTask<SwarmWorker.Ending> working;
         AtomicBoolean isOver = new AtomicBoolean();
         try {
@@ -148,10 +151,11 @@ class SpoolTest {
         } finally {
             isOver.set(true);
         }
-        assertThat(file).isEmptyFile();
+        assertThat(Files.size(file) > 0).as("the worker still has it").isEqualTo(isLost);
     }
 
-    private record Arrived(LinkedBlockingQueue<SwarmRun> runs) implements Results {
+    private record Arrived(LinkedBlockingQueue<SwarmRun> runs, boolean hasLostAny)
+            implements Results {
         @Override
         public void ended(int job, SwarmRun run) {
             runs.add(run);

@@ -102,7 +102,11 @@ class AnnotationsTest {
     void when_flagsHaveChangedTheFile_then_theyStandBehindTheSeed() {
         RunHeader changed = new RunHeader(List.of(scenario), "a.yaml", "dev", List.of("--nodes 7"));
         Swarm swarm = new Swarm(
-                List.of(new Swarm.File(changed)), "1", 1, List.of(of("a.yaml", broken(1, RARE))), List.of());
+                List.of(new Swarm.File(changed)),
+                "1",
+                1,
+                List.of(of("a.yaml", broken(1, RARE))),
+                List.of());
         assertThat(Annotations.of(swarm).get(0).message())
                 .startsWith("rare: broken with 1 of 1 runs, seed 1 --nodes 7: ");
     }

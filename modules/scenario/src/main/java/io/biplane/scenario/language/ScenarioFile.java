@@ -38,6 +38,7 @@ public final class ScenarioFile {
     private static final long DEFAULT_SEED = 1;
 
     private final String file;
+    private final String text;
     private final Tree tree;
     private final long seed;
     private final List<Variants.Of> variants;
@@ -59,11 +60,13 @@ public final class ScenarioFile {
 
     private ScenarioFile(
             String file,
+            String text,
             Tree tree,
             long seed,
             List<Variants.Of> variants,
             Optional<Drawing> drawing) {
         this.file = file;
+        this.text = text;
         this.tree = tree;
         this.seed = seed;
         this.variants = variants;
@@ -123,7 +126,8 @@ public final class ScenarioFile {
         Tree tree = OldWords.replaceIn(FlagValues.set(read.get(), overrides, context));
         long seed = overrides.seed().orElse(seed(tree));
         List<Variants.Of> variants = Variants.of(tree, context);
-        ScenarioFile scenarioFile = new ScenarioFile(file, tree, seed, variants, Optional.empty());
+        ScenarioFile scenarioFile =
+                new ScenarioFile(file, text, tree, seed, variants, Optional.empty());
         Set<Problem> problems = new LinkedHashSet<>(syntax);
         problems.addAll(context.problems());
         // The file's own value of a compared key is in no variant. It is read all the same, but
@@ -205,7 +209,8 @@ public final class ScenarioFile {
      */
     public ScenarioFile swarming(List<Long> drawsOf) {
         Drawing shared = new Drawing(List.copyOf(drawsOf));
-        ScenarioFile swarming = new ScenarioFile(file, tree, seed, variants, Optional.of(shared));
+        ScenarioFile swarming =
+                new ScenarioFile(file, text, tree, seed, variants, Optional.of(shared));
         swarming.notes.addAll(notes);
         return swarming;
     }
@@ -224,7 +229,7 @@ public final class ScenarioFile {
         List<Variants.Of> all = variants.stream()
                 .map(one -> new Variants.Of(one.variant(), change.apply(one.tree())))
                 .toList();
-        ScenarioFile changed = new ScenarioFile(file, change.apply(tree), seed, all, drawing);
+        ScenarioFile changed = new ScenarioFile(file, text, change.apply(tree), seed, all, drawing);
         changed.notes.addAll(notes);
         return changed;
     }
@@ -335,5 +340,10 @@ public final class ScenarioFile {
                         ScenarioKeys.SEED.name(),
                         new Tree.Scalar(String.valueOf(runSeed), true, position))
                 .orElseThrow();
+    }
+
+    /** What was read, before anything was laid over it; the file may have changed since. */
+    public String text() {
+        return text;
     }
 }

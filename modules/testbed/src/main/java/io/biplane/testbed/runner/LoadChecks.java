@@ -69,7 +69,9 @@ public final class LoadChecks {
 
     /** What a finding means to a check that has to be found broken, or may be. */
     public static Finding demanded(Check check, Finding found) {
-        if (check.hasToHold() || found.outcome() == Outcome.UNKNOWN || found.signature().equals(CheckResult.CHECKER_FAILED)) {
+        if (check.hasToHold()
+                || found.outcome() == Outcome.UNKNOWN
+                || found.signature().equals(CheckResult.CHECKER_FAILED)) {
             return found;
         }
         if (check.demand() == Check.Demand.EITHER) {

@@ -1,7 +1,5 @@
 package io.biplane.testbed.runner;
 
-import java.util.SortedMap;
-import java.util.TreeSet;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.DeviceSpec;
@@ -34,7 +32,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The simulated world of a scenario: the clusters' machines, their clocks, disks and links, and the
@@ -177,7 +177,8 @@ final class World {
 
     /**
      * Holds that every server comes to work by the settings that are stored, if the scenario asks
-     * for {@code effective_settings}; drives the simulation. For when all is healed (decision 0367).
+     * for {@code effective_settings}; drives the simulation. For when all is healed (decision
+     * 0367).
      */
     void awaitSettings() {
         for (SimCluster cluster : clusters.all()) {

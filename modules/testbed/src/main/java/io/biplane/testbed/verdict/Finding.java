@@ -1,10 +1,10 @@
 package io.biplane.testbed.verdict;
 
-import java.util.Objects;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;

@@ -49,7 +49,9 @@ public record CheckResult(
     /** Whether it is broken by what the user has written, and says nothing of what is simulated. */
     public boolean isMistake() {
         return outcome == Outcome.BROKEN
-                && (name.equals(SET_UP) || name.startsWith(STATEMENTS) || signature.equals(CHECKER_FAILED));
+                && (name.equals(SET_UP)
+                        || name.startsWith(STATEMENTS)
+                        || signature.equals(CHECKER_FAILED));
     }
 
     /** Name of the check that a step has happened as written. */

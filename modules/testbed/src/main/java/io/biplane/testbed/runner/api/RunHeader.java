@@ -1,10 +1,10 @@
 package io.biplane.testbed.runner.api;
 
-import java.util.stream.Collectors;
 import io.biplane.scenario.model.Scenario;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What is known before a run begins.

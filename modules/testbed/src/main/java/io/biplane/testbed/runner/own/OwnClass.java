@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner.own;
 
-import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
@@ -11,6 +10,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.Workload;
@@ -90,9 +90,7 @@ public record OwnClass<T>(String name, Class<T> kind) {
         OwnClass<HistoryChecker> checker = new OwnClass<>(name, HistoryChecker.class);
         try {
             Finding found = checker.create().check(history);
-            return found == null
-                    ? failed("the checker returned null, which is no Finding")
-                    : found;
+            return found == null ? failed("the checker returned null, which is no Finding") : found;
         } catch (Unfit unfit) {
             return failed(unfit.getMessage() + ": " + unfit.remedy);
         } catch (AssertionError asserted) {

@@ -1,8 +1,5 @@
 package io.biplane.testbed.runner.own;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Map;
 import io.biplane.base.random.SimRandom;
 import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.workload.ClientOperation;
@@ -11,6 +8,9 @@ import io.biplane.testbed.workload.Workload;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -55,18 +55,24 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         if (value instanceof List<?> list) {
             return list.stream().map(item -> recorded(f, item)).toList();
         }
-        if (value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)) {
+        if (value instanceof Map<?, ?> map
+                && map.keySet().stream().allMatch(String.class::isInstance)) {
             SortedMap<String, Object> sorted = new TreeMap<>();
             map.forEach((key, item) -> sorted.put((String) key, recorded(f, item)));
             return sorted;
         }
-        if (value == null || value instanceof Long || value instanceof String || value instanceof Boolean) {
+        if (value == null
+                || value instanceof Long
+                || value instanceof String
+                || value instanceof Boolean) {
             return value;
         }
         throw new WorkloadFailed(
                 "a value of no history from " + own.simpleName(),
                 own.simpleName() + ": a value of " + f + " is "
-                        + (value instanceof Map ? "a Map with other keys than texts" : "a " + value.getClass().getSimpleName())
+                        + (value instanceof Map
+                                ? "a Map with other keys than texts"
+                                : "a " + value.getClass().getSimpleName())
                         + "; a history has Long, String, Boolean, null, and Lists and Maps by String of these",
                 null);
     }
@@ -81,13 +87,10 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         }
         Step.Statement statement = (Step.Statement) step;
         return new Step.Statement(
-                        statement.sql(),
-                        statement.params(),
-                        rows -> watched(
-                                f,
-                                ask(
-                                        "what follows in " + f,
-                                        () -> statement.then().apply(rows))));
+                statement.sql(),
+                statement.params(),
+                rows -> watched(
+                        f, ask("what follows in " + f, () -> statement.then().apply(rows))));
     }
 
     @Override

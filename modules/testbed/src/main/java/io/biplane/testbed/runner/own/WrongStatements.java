@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  */
 public final class WrongStatements {
 
-    /** Source: PostgreSQL's classes of errors: syntax and names, what is not supported, values that do not fit, a NULL where none may be. */
+    /**
+     * Source: PostgreSQL's classes of errors: syntax and names, what is not supported, values that
+     * do not fit, a NULL where none may be.
+     */
     private static final List<String> CLASSES = List.of("42", "0A", "22", "23502");
 
     /**

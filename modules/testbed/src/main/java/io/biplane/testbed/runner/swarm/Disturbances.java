@@ -1,7 +1,7 @@
 package io.biplane.testbed.runner.swarm;
 
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -44,7 +44,10 @@ public final class Disturbances {
                 .orElse(0);
     }
 
-    /** A kill without {@code for} is a moment, unless a later step starts its node again, before a quiet window has. */
+    /**
+     * A kill without {@code for} is a moment, unless a later step starts its node again, before a
+     * quiet window has.
+     */
     FaultWindow whole(FaultWindow window) {
         TimelineStep step = steps.get(window.step());
         if (step == null || step.verb().effect() != VerbFacts.Effect.ENDS || window.lasting()) {

@@ -141,7 +141,8 @@ public final class RecordsCheck {
         if (reads
                 && answer.isEmpty()
                 && given.endIndex() < mayLackTableFrom
-                && !READS.contains(given.f()) && !given.f().equals("ddl")) {
+                && !READS.contains(given.f())
+                && !given.f().equals("ddl")) {
             return Optional.of(given.f() + " found no table, though none was being replaced");
         }
         switch (given.f()) {
