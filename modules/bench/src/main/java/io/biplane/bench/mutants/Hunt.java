@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,9 +130,17 @@ final class Hunt implements AutoCloseable {
                 .map(line -> Shrunk.parse(line.substring(Seeds.SHRUNK.length())))
                 .findFirst()
                 .orElseThrow();
-        boolean isTheBugs = !failures(Seeds.Kind.WRITTEN, job.small().toString(), seed, warm)
-                .contains(caught.worst());
-        return isTheBugs ? Optional.of(finding.with(shrunk)) : Optional.empty();
+        if (!failures(Seeds.Kind.WRITTEN, job.small().toString(), seed, warm)
+                .contains(caught.worst())) {
+            return Optional.of(finding.with(shrunk));
+        }
+        // A bound need not hold of a part of its file; anything else is a fault of its own.
+        if (!caught.worst().startsWith(Seeds.word(FailureClass.Kind.THRESHOLD))) {
+            Path kept = job.small().resolveSibling("unplanted-s" + seed + ".yaml");
+            Files.move(job.small(), kept, StandardCopyOption.REPLACE_EXISTING);
+            unplanted.put(kept + " --seed " + seed, List.of(caught.worst()));
+        }
+        return Optional.empty();
     }
 
     private static Seeds.Kind kindOf(PlantedBug bug) {

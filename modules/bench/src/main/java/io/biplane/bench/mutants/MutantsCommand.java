@@ -4,6 +4,9 @@ import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.seeds.SeedList;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -154,6 +157,14 @@ public final class MutantsCommand implements Callable<Integer> {
                 .ifPresent(file -> {
                     throw CommandFailure.usage("--with: there is no file " + root.resolve(file));
                 });
+        try {
+            if (scenario.isPresent() && !scenario.get().equals(Seeds.STORM)) {
+                ScenarioFile.load(root.resolve(scenario.get()), Overrides.NONE);
+            }
+        } catch (InvalidScenario invalid) {
+            err.println("mutants: --with: " + invalid.getMessage());
+            return ExitCode.BAD_SCENARIO.number();
+        }
         List<PlantedBug> wanted = wanted(catalogue).stream()
                 .map(bug -> scenario.map(bug::with).orElse(bug))
                 .toList();

@@ -99,6 +99,13 @@ class MutantsCommandTest {
     }
 
     @Test
+    void when_theFileOfWithHasMistakes_then_theyAreTold(@TempDir Path folder) throws Exception {
+        Path bad = Files.writeString(folder.resolve("bad.yaml"), "scenario: bad\nhorizn: 1s\n");
+        assertThat(run("raft-quorum-of-all", "--with=" + bad, "--list")).isEqualTo(4);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("bad.yaml:2:", "horizon");
+    }
+
+    @Test
     void when_theListNamesNoProperty_then_itsLineIsTold(@TempDir Path root) throws Exception {
         Path list = root.resolve(Catalogue.FILE);
         Files.createDirectories(list.getParent());

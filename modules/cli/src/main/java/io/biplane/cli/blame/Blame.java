@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -21,6 +22,7 @@ import java.util.SortedMap;
  * @param turn where that share rises most
  * @param replay the command that shows each event between the two moments
  * @param keepsSteps whether the file is not known, so that all futures have the run's own steps
+ * @param cutNanos where the futures end, if that is before the file's horizon
  */
 record Blame(
         FailureClass failure,
@@ -29,7 +31,8 @@ record Blame(
         Bisection.Turn turn,
         Around around,
         String replay,
-        boolean keepsSteps) {
+        boolean keepsSteps,
+        Optional<Long> cutNanos) {
     private static final int BAR = 30;
     /** A run that fails so often from the beginning needs no bad luck. Our choice. */
     private static final double BOUND_TO = 0.9;
@@ -52,6 +55,8 @@ record Blame(
         }
         others.forEach((other, count) -> lines.add("not counted: " + count
                 + (count == 1 ? " future fails" : " futures fail") + " in another way: " + other));
+        cutNanos.ifPresent(at -> lines.add(String.format(
+                Locale.ROOT, "not counted: futures end at %.3fs, and may fail later", at / 1e9)));
         lines.add(verdict());
         if (isBound() || isDecidedLater()) {
             return lines;
@@ -111,6 +116,9 @@ record Blame(
         strings(json, "events", around.events());
         json.writeStringField("failure", failure.toString());
         json.writeNumberField("from_ns", turn.before().atNanos());
+        if (cutNanos.isPresent()) {
+            json.writeNumberField("futures_end_ns", cutNanos.get());
+        }
         json.writeArrayFieldStart("moments");
         for (Moment moment : moments) {
             json.writeStartObject();

@@ -136,10 +136,11 @@ public final class BlameCommand implements Callable<Integer> {
     /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
     private String named(Failing failing, Variant failed) {
         boolean isFolder = Files.isDirectory(target);
-        if (isFolder && choosing(failed).isEmpty()) {
+        if (failing.recorded().isPresent() && choosing(failed).isEmpty()) {
             return ShellWord.of(target);
         }
-        // A folder is replayed with all its variants; its file has the run's flags in it.
+        // A folder is replayed with all its variants, one of a crash not at all; its file has the
+        // run's flags in it.
         List<String> words = new ArrayList<>(List.of(
                 ShellWord.of(isFolder ? target.resolve(RunDirectory.SCENARIO) : target),
                 "--seed",

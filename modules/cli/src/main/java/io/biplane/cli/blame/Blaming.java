@@ -63,17 +63,7 @@ final class Blaming {
             Failing failing, Function<Variant, String> named, Optional<String> variant, Means means)
             throws InvalidScenario, IOException {
         long startedAt = environment.nanos().getAsLong();
-        say("looking for the failure of " + failing.file().file() + " with seed "
-                + failing.file().seed());
-        Baseline baseline =
-                Baseline.of(failing, variant, judge, environment.interruption()::isRequested);
-        say(String.format(
-                Locale.ROOT,
-                "%s, after %.1f s; trying %d futures from each of %d moments on",
-                baseline.what(),
-                baseline.endNanos() / 1e9,
-                means.futures(),
-                means.moments()));
+        Baseline baseline = baseline(failing, variant, means);
         Scenario scenario = needed(baseline);
         Rewritten written = new Rewritten(
                 scenario,
@@ -82,7 +72,11 @@ final class Blaming {
                 baseline.judged().fired());
         BooleanSupplier over = () -> environment.interruption().isRequested()
                 || environment.nanos().getAsLong() - startedAt > means.budgetNanos();
-        Bisection bisection = new Bisection(baseline.endNanos(), means.futures());
+        // An operation that was due within a bound's scope may be decided behind it.
+        boolean isOfBound = baseline.failure().kind() == FailureClass.Kind.THRESHOLD;
+        long endNanos = isOfBound ? scenario.horizonNanos() : baseline.endNanos();
+        long horizonNanos = baseline.scenario().horizonNanos();
+        Bisection bisection = new Bisection(endNanos, means.futures());
         boolean isCutShort = baseline.failure().kind().endsRun()
                 && baseline.endNanos() < scenario.horizonNanos();
         SortedMap<FailureClass, Integer> others = new TreeMap<>();
@@ -95,7 +89,7 @@ final class Blaming {
                         tried.others().forEach(other -> others.merge(other, 1, Integer::sum));
                         progress(tried.moment(), startedAt);
                     });
-            bisection.search(means.moments(), baseline.scenario().horizonNanos(), over, tryFrom);
+            bisection.search(means.moments(), isOfBound ? endNanos : horizonNanos, over, tryFrom);
         }
         if (bisection.moments().size() < 2) {
             throw new CommandFailure(
@@ -104,7 +98,7 @@ final class Blaming {
                             : ExitCode.INCONCLUSIVE,
                     "no future was tried to its end; give it a larger --budget");
         }
-        long failedNanos = Math.min(baseline.judged().endedAtNanos(), baseline.endNanos());
+        long failedNanos = Math.min(baseline.judged().endedAtNanos(), endNanos);
         Around around = Around.of(scenario, judge, bisection.turn(), failedNanos);
         return new Found(
                 new Blame(
@@ -114,8 +108,25 @@ final class Blaming {
                         bisection.turn(),
                         around,
                         replay(named.apply(baseline.scenario().variant()), bisection.turn()),
-                        written.file().isEmpty()),
+                        written.file().isEmpty(),
+                        Optional.of(scenario.horizonNanos()).filter(at -> at < horizonNanos)),
                 !over.getAsBoolean());
+    }
+
+    private Baseline baseline(Failing failing, Optional<String> variant, Means means)
+            throws InvalidScenario, IOException {
+        say("looking for the failure of " + failing.file().file() + " with seed "
+                + failing.file().seed());
+        Baseline baseline =
+                Baseline.of(failing, variant, judge, environment.interruption()::isRequested);
+        say(String.format(
+                Locale.ROOT,
+                "%s, after %.1f s; trying %d futures from each of %d moments on",
+                baseline.what(),
+                baseline.endNanos() / 1e9,
+                means.futures(),
+                means.moments()));
+        return baseline;
     }
 
     /** The run as far as it matters; all of it where the failure does not come back without. */

@@ -14,7 +14,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A run's scenario, of which what the file leaves to chance is drawn anew from a moment on. What
@@ -52,8 +54,64 @@ record Rewritten(
                 .filter(other ->
                         other.timeline().stream().noneMatch(step -> isTooEarly(step, fromNanos)))
                 .findFirst()
-                .map(other -> with(steps(other.timeline(), fromNanos)))
+                .map(other -> with(steps(inStep(other.timeline(), fromNanos), fromNanos)))
                 .orElse(scenario);
+    }
+
+    /**
+     * Another seed's steps, of which a repeated one goes on from the run's last firing: else that
+     * and the next would be closer than the file lets them be.
+     */
+    private List<TimelineStep> inStep(List<TimelineStep> others, long fromNanos) {
+        List<TimelineStep> steps = new ArrayList<>();
+        for (TimelineStep other : others) {
+            List<Long> own = firings(other.group(), scenario.timeline());
+            List<Long> its = firings(other.group(), others);
+            long at = at(other).orElse(-1L);
+            if (at < fromNanos || its.isEmpty() || own.isEmpty() || own.get(0) >= fromNanos) {
+                steps.add(other);
+                continue;
+            }
+            long first =
+                    its.stream().filter(one -> one >= fromNanos).findFirst().orElseThrow();
+            // Both have fired so late, so the step may.
+            long latest = Math.max(own.get(own.size() - 1), its.get(its.size() - 1));
+            next(own, its, fromNanos)
+                    .map(next -> next + at - first)
+                    .filter(moved -> moved <= latest)
+                    .filter(moved -> !other.verb().facts().fault()
+                            || scenario.budget().quietAt(moved).isEmpty())
+                    .ifPresent(moved -> steps.add(new TimelineStep(
+                            other.id(),
+                            other.group(),
+                            new StepTrigger.At(moved),
+                            other.verb(),
+                            other.forNanos(),
+                            other.position())));
+        }
+        return steps;
+    }
+
+    /**
+     * The first firing from a moment on: after an interval of the other seed's, if one is so long.
+     */
+    private static Optional<Long> next(List<Long> own, List<Long> its, long fromNanos) {
+        long last = own.stream().filter(at -> at < fromNanos).reduce(0L, Math::max);
+        return Stream.concat(
+                        IntStream.range(1, its.size())
+                                .mapToObj(i -> last + its.get(i) - its.get(i - 1)),
+                        own.stream())
+                .filter(at -> at >= fromNanos)
+                .findFirst();
+    }
+
+    /** When a repeated step is due, in order; empty for another. */
+    private static List<Long> firings(String group, List<TimelineStep> timeline) {
+        return timeline.stream()
+                .filter(step -> step.group().equals(group) && !step.id().equals(group))
+                .flatMap(step -> at(step).stream())
+                .sorted()
+                .toList();
     }
 
     private boolean isTooEarly(TimelineStep other, long fromNanos) {

@@ -15,6 +15,8 @@ import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes two runs at the same time, until they part. */
 final class Comparer {
@@ -64,12 +66,18 @@ final class Comparer {
             otherRead.digest().ifPresent(digest -> second.side().check(second.index(), digest));
             return meeting.isTogether()
                     ? Optional.empty()
-                    : Optional.of(Parting.of(
-                            first.scenario().variant().label(),
-                            meeting.partedAt(),
-                            read,
-                            otherRead));
+                    : Optional.of(
+                            Parting.of(label(first, second), meeting.partedAt(), read, otherRead));
         }
+    }
+
+    /** What tells a pair from the others. */
+    private static String label(Variant first, Variant second) {
+        return Stream.of(first, second)
+                .map(variant -> variant.scenario().variant().label())
+                .filter(label -> !label.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" against "));
     }
 
     private Read read(ScenarioEngine engine, Variant variant, Course course) {

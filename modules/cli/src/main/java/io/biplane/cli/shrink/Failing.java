@@ -26,8 +26,10 @@ import java.util.stream.Stream;
  * @param file with its seed
  * @param recorded what is known of a past run
  * @param flags that have changed the file, as they are typed
+ * @param isExpanded whether it is what a run has left, in which all is drawn
  */
-public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<String> flags) {
+public record Failing(
+        ScenarioFile file, Optional<Recorded> recorded, List<String> flags, boolean isExpanded) {
     public Failing {
         flags = List.copyOf(flags);
     }
@@ -70,7 +72,8 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<Strin
             Path target, String verb, ScenarioFlags flags, CliEnvironment environment)
             throws InvalidScenario, IOException {
         if (!Files.isDirectory(target)) {
-            return new Failing(flags.load(target, environment), Optional.empty(), flags.again());
+            return new Failing(
+                    flags.load(target, environment), Optional.empty(), flags.again(), false);
         }
         flags.refuseFor(target);
         return inFolder(target, verb);
@@ -78,7 +81,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<Strin
 
     /** A file with its seed. */
     public static Failing ofFile(ScenarioFile file) {
-        return new Failing(file, Optional.empty(), List.of());
+        return new Failing(file, Optional.empty(), List.of(), false);
     }
 
     /**
@@ -89,13 +92,14 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<Strin
     private static Failing inFolder(Path folder, String verb) throws InvalidScenario, IOException {
         Optional<ScenarioFile> crashed = RunDirectory.ofCrash(folder);
         if (crashed.isPresent()) {
-            return ofFile(crashed.get());
+            return new Failing(crashed.get(), Optional.empty(), List.of(), true);
         }
         RunDirectory past = RunDirectory.read(folder);
         return new Failing(
                 past.file(),
                 Optional.of(new Recorded(folder.toRealPath(), past.line(), verb)),
-                List.of());
+                List.of(),
+                true);
     }
 
     /**
@@ -105,7 +109,7 @@ public record Failing(ScenarioFile file, Optional<Recorded> recorded, List<Strin
      */
     public Optional<ScenarioFile> source() {
         if (recorded.isEmpty()) {
-            return Optional.of(file);
+            return isExpanded ? Optional.empty() : Optional.of(file);
         }
         return Stream.concat(
                         Stream.of(Path.of("")),

@@ -3,6 +3,8 @@ package io.biplane.cli.blame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.Session;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
@@ -288,5 +290,43 @@ class BlameTest {
             assertThat(line).endsWith(".yaml --seed 1 --set timeline.p.for=1s");
             assertThat(replay.run(line.split(" "))).as(replay.err()).isEqualTo(1);
         }
+    }
+
+    /** The slow operation is due before the mark, and the heal behind it decides how slow it is. */
+    @Test
+    @Tag("slow")
+    void a_bound_may_be_decided_behind_its_scope() throws Exception {
+        Path file = Files.writeString(folder.resolve("late.yaml"), """
+                scenario: late
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s, keys: 10 } }
+                timeline:
+                  - { at: 1s, id: still, pause: leaseholder(main.kv) }
+                  - { at: 1500ms, id: m, mark: m }
+                  - { at: 1600ms..3200ms, id: back, heal: still }
+                horizon: 9s
+                expect: { before m: { kv.max: < 1800ms } }
+                """);
+        String out = "--out=" + folder.resolve("late.svg");
+        Session session = new Session();
+
+        session.run("blame", file.toString(), "--seed=7", "--moments=3", "--futures=6", out);
+
+        assertThat(session.out())
+                .contains("between 1.625s and 3.250s", "futures end at 6.500s, and may fail later");
+
+        // What a crash leaves: the scenario as it was drawn, and no results.
+        Path crashed = Files.createDirectory(folder.resolve("crashed"));
+        Files.writeString(
+                crashed.resolve("scenario.yaml"),
+                ScenarioFile.load(file, Overrides.NONE).expanded(7));
+        Session ofFolder = new Session();
+
+        ofFolder.run("blame", crashed.toString(), "--moments=1", "--futures=2", out);
+
+        assertThat(ofFolder.out())
+                .contains(
+                        "the steps were not drawn anew",
+                        "replay " + crashed.resolve("scenario.yaml") + " --seed 7");
     }
 }

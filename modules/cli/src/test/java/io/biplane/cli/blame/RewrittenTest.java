@@ -66,6 +66,27 @@ class RewrittenTest {
     }
 
     @Test
+    void a_repeated_step_keeps_its_intervals_across_the_moment() throws Exception {
+        String step = "{ every: 2s..3s, between: [0s, 15s], id: still, pause: n1, for: 1s }";
+        for (long from = 0; from <= 15 * SECOND; from += 700_000_000L) {
+            List<Long> instants = futures(step, from).stream()
+                    .map(firing -> ((StepTrigger.At) firing.trigger()).atNanos())
+                    .toList();
+            for (int i = 1; i < instants.size(); i++) {
+                // Each future begins with a firing at zero.
+                if (instants.get(i) > 0) {
+                    assertThat(instants.get(i) - instants.get(i - 1))
+                            .isBetween(2 * SECOND, 3 * SECOND);
+                }
+            }
+            assertThat(instants).allMatch(at -> at <= 15 * SECOND);
+            if (from < 10 * SECOND) {
+                assertThat(instants.stream().distinct()).hasSizeGreaterThan(30);
+            }
+        }
+    }
+
+    @Test
     void a_step_that_waits_for_another_is_drawn_anew_until_it_has_fired() throws Exception {
         String steps = "{ at: 1s, id: go, mark: go },"
                 + " { after: go, wait: 2s..3s, id: still, pause: n1, for: 1s..9s }";

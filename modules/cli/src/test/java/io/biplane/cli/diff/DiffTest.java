@@ -262,5 +262,9 @@ class DiffTest {
                 .isEqualTo(1);
         assertThat(another.out().lines().filter(line -> line.contains("the runs part")))
                 .hasSize(4);
+
+        Session mirrored = session();
+        mirrored.run("diff", "" + file("one.yaml", SMALL.replace("2s", "200ms")), file);
+        assertThat(mirrored.out()).contains("keys=6", "clients=1");
     }
 }
