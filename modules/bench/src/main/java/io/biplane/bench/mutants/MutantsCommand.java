@@ -152,14 +152,9 @@ public final class MutantsCommand implements Callable<Integer> {
             err.println("mutants: " + wrong.getMessage());
             return ExitCode.BAD_SCENARIO.number();
         }
-        scenario.filter(file ->
-                        !file.equals(Seeds.STORM) && !Files.isRegularFile(root.resolve(file)))
-                .ifPresent(file -> {
-                    throw CommandFailure.usage("--with: there is no file " + root.resolve(file));
-                });
         try {
             if (scenario.isPresent() && !scenario.get().equals(Seeds.STORM)) {
-                ScenarioFile.load(root.resolve(scenario.get()), Overrides.NONE);
+                check(root.resolve(scenario.get()));
             }
         } catch (InvalidScenario invalid) {
             err.println("mutants: --with: " + invalid.getMessage());
@@ -279,5 +274,13 @@ public final class MutantsCommand implements Callable<Integer> {
                         ? OptionalLong.empty()
                         : OptionalLong.of(
                                 BudgetText.nanos("--shrink-budget", shrinkBudget, remedy)));
+    }
+
+    /** Here, and not in the process that runs it, which would end without a word. */
+    private static void check(Path with) throws IOException, InvalidScenario {
+        if (!Files.isRegularFile(with)) {
+            throw CommandFailure.usage("--with: there is no file " + with);
+        }
+        ScenarioFile.load(with, Overrides.NONE);
     }
 }

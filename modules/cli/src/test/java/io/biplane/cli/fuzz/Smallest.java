@@ -33,7 +33,10 @@ final class Smallest {
             before = tree;
             for (int part = 0; part < parts(tree); part++) {
                 Tree less = without(tree, new int[] {part});
-                if (smallest.isEnough(less)) {
+                // Without its horizon a file is no smaller: its run is longer.
+                boolean keepsHorizon =
+                        less.at("horizon").isPresent() || tree.at("horizon").isEmpty();
+                if (keepsHorizon && smallest.isEnough(less)) {
                     tree = less;
                     part--;
                 }

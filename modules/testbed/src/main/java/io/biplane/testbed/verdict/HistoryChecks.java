@@ -2,6 +2,7 @@ package io.biplane.testbed.verdict;
 
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.verdict.UnknownTransfers.Transfer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +13,6 @@ import java.util.TreeSet;
 
 /** Safety checks over one load's history that need no search. */
 public final class HistoryChecks {
-    /**
-     * Transfers of unknown outcome up to which all combinations are tried. 2^16 sums are quick;
-     * beyond it the answer is unknown.
-     */
-    private static final int UNKNOWN_TRANSFERS_MAX = 16;
-
     private HistoryChecks() {}
 
     /**
@@ -159,6 +154,10 @@ public final class HistoryChecks {
             List<?> rows = (List<?>) event.value();
             long sum = 0;
             for (Object row : rows) {
+                if (!isAccount(row)) {
+                    return Finding.broken("a read saw " + row + " as an account", event.atNanos())
+                            .shownBy(List.of(event));
+                }
                 sum += (Long) ((List<?>) row).get(1);
             }
             if (sum != total || rows.size() != accounts) {
@@ -190,7 +189,7 @@ public final class HistoryChecks {
         FinalRead read = found.get();
         long[] balances = new long[accounts];
         java.util.Arrays.fill(balances, initialBalance);
-        List<Map<?, ?>> doubtful = new ArrayList<>();
+        List<Transfer> doubtful = new ArrayList<>();
         Map<Long, HistoryEvent> open = new TreeMap<>();
         long acknowledged = 0;
         for (HistoryEvent event : events) {
@@ -207,16 +206,21 @@ public final class HistoryChecks {
             if (begin.isEmpty() || event.type() == HistoryEvent.Type.FAIL) {
                 continue;
             }
-            Map<?, ?> transfer = (Map<?, ?>) begin.get().value();
+            Transfer transfer = Transfer.of(begin.get().value());
             if (event.type() == HistoryEvent.Type.OK && event.atNanos() < read.askedAtNanos()) {
                 acknowledged++;
-                move(balances, transfer, 1);
+                balances[transfer.from()] -= transfer.amount();
+                balances[transfer.to()] += transfer.amount();
             } else {
                 doubtful.add(transfer);
             }
         }
-        open.values().forEach(event -> doubtful.add((Map<?, ?>) event.value()));
+        open.values().forEach(event -> doubtful.add(Transfer.of(event.value())));
         for (Object row : read.rows().get()) {
+            if (!isAccount(row)) {
+                return Finding.broken(
+                        "the end shows " + row + " as an account", read.askedAtNanos());
+            }
             List<?> pair = (List<?>) row;
             long account = (Long) pair.get(0);
             if (account < 0 || account >= accounts) {
@@ -230,12 +234,13 @@ public final class HistoryChecks {
     }
 
     private static Finding explain(
-            long[] missing, List<Map<?, ?>> doubtful, long acknowledged, long atNanos) {
-        if (doubtful.size() > UNKNOWN_TRANSFERS_MAX) {
+            long[] missing, List<Transfer> doubtful, long acknowledged, long atNanos) {
+        Outcome explained = new UnknownTransfers(missing, doubtful).search();
+        if (explained == Outcome.UNKNOWN) {
             return Finding.unknown(
                     doubtful.size() + " transfers of unknown outcome are too many to try");
         }
-        if (explainable(missing, doubtful, 0)) {
+        if (explained == Outcome.HELD) {
             return acknowledged == 0
                     ? Finding.unknown("no transfer was acknowledged")
                     : Finding.held(acknowledged + " acknowledged transfers in the final balances");
@@ -250,25 +255,8 @@ public final class HistoryChecks {
                 "the final balances fit no combination of the unknown transfers", atNanos);
     }
 
-    private static boolean explainable(long[] missing, List<Map<?, ?>> doubtful, int from) {
-        if (java.util.Arrays.stream(missing).allMatch(value -> value == 0)) {
-            return true;
-        }
-        if (from == doubtful.size()) {
-            return false;
-        }
-        if (explainable(missing, doubtful, from + 1)) {
-            return true;
-        }
-        move(missing, doubtful.get(from), 1);
-        boolean fits = explainable(missing, doubtful, from + 1);
-        move(missing, doubtful.get(from), -1);
-        return fits;
-    }
-
-    private static void move(long[] balances, Map<?, ?> transfer, int sign) {
-        long amount = sign * (Long) transfer.get("amount");
-        balances[(int) (long) (Long) transfer.get("from")] -= amount;
-        balances[(int) (long) (Long) transfer.get("to")] += amount;
+    /** A number and a balance, of which none is NULL. */
+    private static boolean isAccount(Object row) {
+        return ((List<?>) row).stream().allMatch(Long.class::isInstance);
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.testbed.result.Outcome;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -263,6 +264,27 @@ class HistoryChecksTest {
         transfer(Type.OK, 0, 1, 5);
         event(9, Type.INVOKE, "read-final", List.of());
         event(9, Type.OK, "read-final", List.of());
+        assertThat(HistoryChecks.noLostTransfers(events, 2, 100).outcome())
+                .isEqualTo(Outcome.BROKEN);
+    }
+
+    @Test
+    void when_manyTransfersAreUnknown_then_oneThatIsLostBesideThemIsSeen() {
+        transfer(Type.OK, 0, 1, 5);
+        for (int i = 0; i < 20; i++) {
+            transfer(Type.INFO, 0, 1, 1);
+        }
+        balances("read-final", 100, 100);
+        assertThat(HistoryChecks.noLostTransfers(events, 2, 100).outcome())
+                .isEqualTo(Outcome.BROKEN);
+    }
+
+    @Test
+    void when_aBalanceIsNull_then_itIsBroken() {
+        event(9, Type.INVOKE, "read-final", List.of());
+        event(9, Type.OK, "read-final", List.of(List.of(0L, 200L), Arrays.asList(1L, null)));
+        assertThat(HistoryChecks.bankTotal(events, 2, 200).detail())
+                .isEqualTo("a read saw [1, null] as an account");
         assertThat(HistoryChecks.noLostTransfers(events, 2, 100).outcome())
                 .isEqualTo(Outcome.BROKEN);
     }

@@ -53,6 +53,20 @@ final class Answers {
         return Optional.empty();
     }
 
+    /** The first row that comes too late by its key; empty if none does. */
+    static Optional<String> disorder(List<Row> rows, boolean isDescending) {
+        for (int i = 1; i < rows.size(); i++) {
+            boolean isLess = rows.get(i).key() < rows.get(i - 1).key();
+            if (isLess != isDescending) {
+                return Optional.of(
+                        "rows were asked for in " + (isDescending ? "descending" : "ascending")
+                                + " order, and row " + rows.get(i).key() + " came behind row "
+                                + rows.get(i - 1).key());
+            }
+        }
+        return Optional.empty();
+    }
+
     private static boolean isWhole(Row row) {
         return row.value().matches("[0-9]+-[0-9]+")
                 && RecordsWorkload.labelOf(row.value()).equals(row.label());

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /**
  * Whether a records load's rows were consistent: each row could have had its changes and reads one
  * after another in real time, an insert never replaced a row, a scan gave the rows of its stretch
- * and no others, and the secondary index agreed with the table.
+ * and no others, in the order that it asked for, and the secondary index agreed with the table.
  */
 public final class RecordsCheck {
     private static final List<String> READS = List.of("read", "scan", "read-final");
@@ -198,7 +198,9 @@ public final class RecordsCheck {
         } else {
             read(asked, rows, first, last);
         }
-        return Answers.problem(rows, first, last).or(() -> unwritten(asked, rows, isDoubtful));
+        return Answers.problem(rows, first, last)
+                .or(() -> Answers.disorder(rows, bounds.contains(RecordsWorkload.DESCENDING)))
+                .or(() -> unwritten(asked, rows, isDoubtful));
     }
 
     private Optional<String> onLookup(Asked asked, List<?> answer) {

@@ -107,6 +107,17 @@ class RecordsCheckTest {
     }
 
     @Test
+    void when_aScanGivesItsRowsInAnotherOrderThanItAskedFor_then_itIsBroken() {
+        List<Object> falling = List.of(row(2, "0-2"), row(1, "0-1"));
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("insert", List.of(2L, "0-2"), List.of(2L, "0-2"));
+        ran("scan", List.of(1L, "descending", 3L), falling);
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+        ran("scan", List.of(1L, 3L), falling);
+        isBroken("in ascending order, and row 1 came behind row 2");
+    }
+
+    @Test
     void when_columnsOfTwoWritesStandInOneRow_then_itIsBroken() {
         ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
         ran("read", List.of(1L), List.of(List.of(1L, "label-2", "0-1")));
