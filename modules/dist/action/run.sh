@@ -14,6 +14,7 @@ case $SEEDS_MIN in '' | 0* | *[!0-9]* | ?????*) die "seeds-min: '$SEEDS_MIN' is 
 
 biplane=${BIPLANE:-$(CDPATH='' cd -- "${0%/*}/../../.." && pwd -P)/biplane}
 cd "$GITHUB_WORKSPACE"
+case $SCENARIOS in *'**'*) die "scenarios: ** stands for one folder here, as * does; name each depth: a/*.yaml a/*/*.yaml" ;; esac
 # shellcheck disable=SC2086
 set -- $SCENARIOS
 [ $# -gt 0 ] || die "scenarios: there is none"
@@ -109,6 +110,14 @@ code=$(cat "$code")
 # A Java that cannot start ends with 1 too.
 [ "$code" != 1 ] || [ -f "$store/latest/seeds.tsv" ] || code=70
 
+# A night's floor counts runs, so others would stand in for a seed that hangs; for one of the corpus none may.
+if [ "$code" = 0 ] && [ -f "$store/latest/seeds.tsv" ]; then
+    awk -F '\t' -v known=",$known," '$3 == "ran_out" {
+        is_known = index(known, "," $2 ","); lacks += is_known
+        if (is_known || ++told <= 5) print (is_known ? "::error::" : "::warning::") "seed " $2 " of " $1 " ran out: it hangs, or a check is undecided" }
+        END { exit lacks > 0 }' "$store/latest/seeds.tsv" || code=3
+fi
+
 case $code in
     0) verdict=held ;;
     1) verdict=broken ;;
@@ -132,7 +141,7 @@ output replay "$replay"
 # A seed that holds again stays, as a test of its mend. Without permission to write there new ones are lost, and nothing else.
 if [ -n "$CORPUS" ] && [ -f "$store/swarm-corpus.tsv" ]; then
     { [ ! -f "$CORPUS" ] || awk 1 "$CORPUS"; awk -F '\t' '$2 != "unknown"' "$store/swarm-corpus.tsv"; } | tr -d '\r' | awk -F '\t' '{ flags = $2; sub(/^[^ ]*/, "", flags) } !seen[$1 FS flags FS $3 FS $4]++' >"$store/all.tsv"
-    mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS" ||
+    [ ! -s "$store/all.tsv" ] || { mkdir -p "$(dirname -- "$CORPUS")" && cp "$store/all.tsv" "$CORPUS"; } ||
         echo "::warning::the corpus $CORPUS cannot be written"
 fi
 

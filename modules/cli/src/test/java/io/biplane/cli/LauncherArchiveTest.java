@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -131,6 +132,31 @@ class LauncherArchiveTest {
         java(folder.resolve("jre"), "21.0.1");
         assertThat(launch(0, waiting())).contains(ARCHIVE);
         assertThat(trainings()).isEqualTo(3);
+        try (Stream<Path> left = Files.list(folder.resolve(".cache/biplane"))) {
+            assertThat(left.toList())
+                    .as("one for each Java, and none of the former jars")
+                    .hasSize(2);
+        }
+    }
+
+    @Test
+    void when_itsMakerHasNeverSaidWhoItIs_then_itIsWaitedForAnHour() throws Exception {
+        Path making = Files.createDirectories(folder.resolve(".cache/biplane/making"));
+        launch(0, waiting());
+        assertThat(making).exists();
+        Files.setLastModifiedTime(making, FileTime.fromMillis(0));
+        launch(0, waiting());
+        assertThat(launch(0, waiting())).contains(ARCHIVE);
+    }
+
+    /** As in a merged {@code /usr}. */
+    @Test
+    void when_aRelativeLinkLiesInALinkedFolder_then_itFindsItsJars() throws Exception {
+        Path lib = root.resolve("lib");
+        Path bin = Files.createDirectories(folder.resolve("usr/bin"));
+        Files.createSymbolicLink(bin.resolve("biplane"), Path.of("../../unpacked/biplane"));
+        root = Files.createSymbolicLink(folder.resolve("bin"), Path.of("usr/bin"));
+        assertThat(launch(0, Map.of("CI", "true"))).contains(lib.toString());
     }
 
     @Test

@@ -194,6 +194,26 @@ class ActionTest {
     }
 
     @Test
+    void when_aSeedOfTheNightRunsOut_then_itIsTold_andOfTheCorpusNoneMay() throws Exception {
+        Files.writeString(folder.resolve("command"), """
+                #!/bin/sh
+                mkdir "$RUNNER_TEMP/biplane/latest"
+                printf 'file\\tseed\\tverdict\\na.yaml\\t17\\tran_out\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                """);
+        Path corpus = action.workspace().resolve("seeds.tsv");
+
+        Action.Ended ended = run(0, "mode", "nightly", "corpus", "seeds.tsv");
+        assertThat(ended.code()).isZero();
+        assertThat(ended.log()).contains("::warning::seed 17 of a.yaml ran out");
+        assertThat(corpus).doesNotExist();
+
+        Files.writeString(corpus, "7\n");
+        assertThat(run(0, "mode", "nightly", "corpus", "seeds.tsv").code()).isZero();
+        Files.writeString(corpus, "7\n17\n");
+        assertThat(run(0, "mode", "nightly", "corpus", "seeds.tsv").code()).isEqualTo(3);
+    }
+
+    @Test
     void when_theCorpusOrItsFilesAreNotThoseThatAreNamed_then_thatIsAWarning() throws Exception {
         assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").log())
                 .contains("::warning::there is no file seeds.tsv");
@@ -293,6 +313,7 @@ class ActionTest {
                 "corpus: scenarios/a.yaml:1 is neither a seed, nor a seed, build and file with tabs between; remove the line"
             },
             {"scenarios", " ", "scenarios: there is none"},
+            {"scenarios", "**/a.yaml", "scenarios: ** stands for one folder here"},
             {"scenarios", "nowhere/*.yaml", "scenarios: there is no file nowhere/*.yaml"},
         };
         for (String[] one : wrong) {

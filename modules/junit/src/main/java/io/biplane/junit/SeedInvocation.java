@@ -10,7 +10,6 @@ import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
 import io.biplane.report.past.TestFolder;
 import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.WorkloadFailed;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.extension.Extension;
@@ -153,7 +152,7 @@ record SeedInvocation(
         return plan.knownBug()
                 .flatMap(failed::unexpected)
                 .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"
-                        + (thrown instanceof AssertionError || thrown instanceof WorkloadFailed
+                        + (thrown instanceof AssertionError
                                 ? ".\n"
                                 : "; if it is the bug, say throwing = "
                                         + thrown.getClass().getSimpleName() + ".class\n"))

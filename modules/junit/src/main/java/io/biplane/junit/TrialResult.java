@@ -210,22 +210,21 @@ record TrialResult(
         return says(bug) && unexpected(bug).isEmpty() && !hasMistake();
     }
 
-    /** Whether a table, a statement or a checker of the test's is at fault. */
+    /** Whether a table, a statement, a workload or a checker of the test's is at fault. */
     boolean hasMistake() {
-        return run.stream()
-                .flatMap(result -> result.variants().stream())
-                .flatMap(variant -> variant.findings().checks().stream())
-                .anyMatch(CheckResult::isMistake);
+        return allThrown()
+                        .anyMatch(thrown -> thrown instanceof WorkloadFailed
+                                && !(thrown.getCause() instanceof AssertionError))
+                || run.stream()
+                        .flatMap(result -> result.variants().stream())
+                        .flatMap(variant -> variant.findings().checks().stream())
+                        .anyMatch(CheckResult::isMistake);
     }
 
     /** The first that was thrown and cannot be a known bug, whatever it says. */
     Optional<Throwable> unexpected(ExpectedToFail bug) {
         return allThrown()
-                .filter(thrown ->
-                        thrown instanceof WorkloadFailed || !InvariantViolation.isIn(thrown))
-                .map(thrown -> thrown instanceof WorkloadFailed && thrown.getCause() != null
-                        ? thrown.getCause()
-                        : thrown)
+                .filter(thrown -> !InvariantViolation.isIn(thrown))
                 .filter(thrown ->
                         !bug.throwing().isInstance(thrown) || thrown instanceof TestMistake)
                 .findFirst();

@@ -415,7 +415,7 @@ class OwnLoadTest {
         for (String told : List.of(
                 "class 'io.biplane.junit.OwnLoadTest$Unmade' cannot be made",
                 "Wordless(fine): the checker threw NullPointerException",
-                "if it is the bug, say throwing = IllegalArgumentException.class",
+                "Throws: next threw IllegalArgumentException",
                 "'put' is refused: 22P02",
                 "another one",
                 "a value of get is a Map with other keys than texts",

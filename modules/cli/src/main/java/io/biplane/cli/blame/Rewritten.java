@@ -68,7 +68,11 @@ record Rewritten(
             List<Long> own = firings(other.group(), scenario.timeline());
             List<Long> its = firings(other.group(), others);
             long at = at(other).orElse(-1L);
-            if (at < fromNanos || its.isEmpty() || own.isEmpty() || own.get(0) >= fromNanos) {
+            // With the same past its firings fit as they are; what is not left to chance has that.
+            if (at < fromNanos
+                    || its.isEmpty()
+                    || lastBefore(fromNanos, own).isEmpty()
+                    || lastBefore(fromNanos, own).equals(lastBefore(fromNanos, its))) {
                 steps.add(other);
                 continue;
             }
@@ -96,13 +100,17 @@ record Rewritten(
      * The first firing from a moment on: after an interval of the other seed's, if one is so long.
      */
     private static Optional<Long> next(List<Long> own, List<Long> its, long fromNanos) {
-        long last = own.stream().filter(at -> at < fromNanos).reduce(0L, Math::max);
+        long last = lastBefore(fromNanos, own).orElseThrow();
         return Stream.concat(
                         IntStream.range(1, its.size())
                                 .mapToObj(i -> last + its.get(i) - its.get(i - 1)),
                         own.stream())
                 .filter(at -> at >= fromNanos)
                 .findFirst();
+    }
+
+    private static Optional<Long> lastBefore(long nanos, List<Long> firings) {
+        return firings.stream().filter(at -> at < nanos).reduce(Math::max);
     }
 
     /** When a repeated step is due, in order; empty for another. */

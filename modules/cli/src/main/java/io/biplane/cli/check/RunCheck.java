@@ -3,6 +3,7 @@ package io.biplane.cli.check;
 import io.biplane.checker.history.Event;
 import io.biplane.checker.history.HistoryFormatException;
 import io.biplane.checker.history.HistoryReader;
+import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operations;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
@@ -22,7 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Judges a stored run by the checks of histories that its scenario asks for; prints nothing. */
@@ -74,12 +77,25 @@ public final class RunCheck {
                 event.process(),
                 HistoryEvent.Type.valueOf(event.type().name()),
                 event.f(),
-                event.value(),
+                asGiven(event.value()),
                 event.context().node(),
                 event.context().virtualCluster(),
                 event.context().load(),
                 event.context().error(),
                 event.atNanos());
+    }
+
+    /** As a workload gave it; the reader of histories has a value of its own for null. */
+    private static Object asGiven(Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(RunCheck::asGiven).toList();
+        }
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> given = new LinkedHashMap<>();
+            map.forEach((key, item) -> given.put(key, asGiven(item)));
+            return given;
+        }
+        return value == Nil.NIL ? null : value;
     }
 
     private static List<Event> read(Path file) throws IOException {

@@ -68,6 +68,9 @@ record FreshProcess(BooleanSupplier interrupted) {
 
     /** Empty when it was ended from here. */
     private OptionalInt exitCode(List<String> command, Path output) throws IOException {
+        if (interrupted.getAsBoolean()) {
+            return OptionalInt.empty();
+        }
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

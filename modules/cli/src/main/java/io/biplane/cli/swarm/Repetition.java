@@ -62,7 +62,7 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
             err.print("biplane: no other process could make some runs again: " + output + "\n");
             err.flush();
         } else {
-            Files.delete(output);
+            Files.deleteIfExists(output);
             Files.delete(folder);
         }
         return runs.stream()

@@ -87,6 +87,21 @@ class RewrittenTest {
     }
 
     @Test
+    void firings_that_are_not_left_to_chance_stay() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("a.yaml", """
+                scenario: a
+                clusters: { e: { nodes: 3 } }
+                budget: { quiet: [[2s, 8s]] }
+                timeline: [{ every: 2s, between: [1s, 25s], pause: n1, for: 100ms }]
+                """, Overrides.NONE);
+        Scenario run = file.scenarios(1).get(0);
+        Rewritten written = new Rewritten(run, Optional.of(file), "", List.of());
+
+        assertThat(written.from(new Reseeding(12 * SECOND, 2)).timeline())
+                .isEqualTo(run.timeline());
+    }
+
+    @Test
     void a_step_that_waits_for_another_is_drawn_anew_until_it_has_fired() throws Exception {
         String steps = "{ at: 1s, id: go, mark: go },"
                 + " { after: go, wait: 2s..3s, id: still, pause: n1, for: 1s..9s }";

@@ -15,6 +15,6 @@
  *
  * <p>Sources: docs/architecture.md (the wall); docs/reference/virtual-clusters.md §1.
  *
- * <p>Decisions: docs/decisions/0186, 0367.
+ * <p>Decisions: docs/decisions/0186, docs/decisions/0367.
  */
 package io.biplane.testbed.invariant;

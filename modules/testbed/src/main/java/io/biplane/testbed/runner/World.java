@@ -177,8 +177,7 @@ final class World {
 
     /**
      * Holds that every server comes to work by the settings that are stored, if the scenario asks
-     * for {@code effective_settings}; drives the simulation. For when all is healed (decision
-     * 0367).
+     * for {@code effective_settings}; drives the simulation. For when all is healed.
      */
     void awaitSettings() {
         for (SimCluster cluster : clusters.all()) {

@@ -4,6 +4,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.sql.parse.Unparser;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,7 @@ public final class BankWorkload implements Workload {
         return ClientOperation.read(f, readAll, List.of(), List.of(), rows -> {
             List<Object> balances = new ArrayList<>(rows.size());
             for (List<Object> row : rows) {
-                balances.add(List.of(row.get(0), row.get(1)));
+                balances.add(Arrays.asList(row.get(0), row.get(1)));
             }
             return balances;
         });

@@ -38,6 +38,9 @@ public final class RecordsWorkload implements Workload {
     /** What a {@code ddl} is invoked with whose {@code DROP} and {@code CREATE} commit apart. */
     public static final String STEP_BY_STEP = "table, step by step";
 
+    /** Stands between the bounds of a scan that asks for the first row first. */
+    public static final String ASCENDING = "ascending";
+
     /** Stands between the bounds of a scan that asks for the last row first. */
     public static final String DESCENDING = "descending";
 
@@ -177,7 +180,7 @@ public final class RecordsWorkload implements Workload {
                 "scan",
                 select + "id >= $1 AND id <= $2 ORDER BY id" + (isReverse ? " DESC" : ""),
                 List.of(first, last),
-                isReverse ? List.of(first, DESCENDING, last) : List.of(first, last),
+                List.of(first, isReverse ? DESCENDING : ASCENDING, last),
                 rows -> rows);
     }
 

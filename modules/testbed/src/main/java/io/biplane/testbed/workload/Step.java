@@ -49,8 +49,7 @@ public sealed interface Step {
      * The operation has succeeded.
      *
      * @param value what the history has of it: {@code Long}, {@code String}, {@code Boolean}, null,
-     *     {@code List} or {@code Map} by {@code String} of these; an {@code Integer} is taken as a
-     *     {@code Long}
+     *     {@code List} or {@code Map} by {@code String} of these
      */
     record Result(Object value) implements Step {}
 }

@@ -47,11 +47,11 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
                 refusals);
     }
 
-    /** As a history's file gives it back: a checker has to find the same in both. */
+    /**
+     * As a history's file gives it back: a checker has to find the same in both. Nothing is
+     * converted: a checker that looks for the former type would find nothing, and hold.
+     */
     private Object recorded(String f, Object value) {
-        if (value instanceof Integer number) {
-            return (long) number;
-        }
         if (value instanceof List<?> list) {
             return list.stream().map(item -> recorded(f, item)).toList();
         }
@@ -72,8 +72,8 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
                 own.simpleName() + ": a value of " + f + " is "
                         + (value instanceof Map
                                 ? "a Map with other keys than texts"
-                                : "a " + value.getClass().getSimpleName())
-                        + "; a history has Long, String, Boolean, null, and Lists and Maps by String of these",
+                                : "of type " + value.getClass().getSimpleName())
+                        + "; a history has Long, String, Boolean, null, and Lists and Maps by String of these: convert it, or cast it in the statement, as in sum(v)::INT8",
                 null);
     }
 

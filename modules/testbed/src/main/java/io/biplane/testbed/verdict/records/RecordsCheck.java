@@ -198,8 +198,12 @@ public final class RecordsCheck {
         } else {
             read(asked, rows, first, last);
         }
+        boolean isDescending = bounds.contains(RecordsWorkload.DESCENDING);
+        // Scans in histories of earlier builds do not say which order they asked for.
+        boolean hasOrder =
+                bounds.isEmpty() || isDescending || bounds.contains(RecordsWorkload.ASCENDING);
         return Answers.problem(rows, first, last)
-                .or(() -> Answers.disorder(rows, bounds.contains(RecordsWorkload.DESCENDING)))
+                .or(() -> hasOrder ? Answers.disorder(rows, isDescending) : Optional.empty())
                 .or(() -> unwritten(asked, rows, isDoubtful));
     }
 

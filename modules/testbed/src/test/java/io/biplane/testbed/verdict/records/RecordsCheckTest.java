@@ -112,8 +112,9 @@ class RecordsCheckTest {
         ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
         ran("insert", List.of(2L, "0-2"), List.of(2L, "0-2"));
         ran("scan", List.of(1L, "descending", 3L), falling);
-        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
         ran("scan", List.of(1L, 3L), falling);
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+        ran("scan", List.of(1L, "ascending", 3L), falling);
         isBroken("in ascending order, and row 1 came behind row 2");
     }
 
