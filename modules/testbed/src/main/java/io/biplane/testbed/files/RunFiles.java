@@ -125,8 +125,8 @@ public final class RunFiles implements AutoCloseable {
     private static void value(JsonGenerator out, Object value) throws IOException {
         if (value == null) {
             out.writeNull();
-        } else if (value instanceof Long number) {
-            out.writeNumber(number);
+        } else if (value instanceof Long || value instanceof Integer) {
+            out.writeNumber(((Number) value).longValue());
         } else if (value instanceof Boolean flag) {
             out.writeBoolean(flag);
         } else if (value instanceof List<?> list) {

@@ -63,6 +63,7 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
         }
         if (value == null
                 || value instanceof Long
+                || value instanceof Integer
                 || value instanceof String
                 || value instanceof Boolean) {
             return value;
