@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * Where two runs part.
  *
- * @param label of the variant; empty when nothing is compared in the scenarios
+ * @param label of the variant, or of both where they differ; empty when nothing is compared in the
+ *     scenarios
  * @param sameCount events that are the same
  * @param before the last of these
  * @param first what the first run goes on with

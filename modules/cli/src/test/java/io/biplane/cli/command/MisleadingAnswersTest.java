@@ -53,7 +53,8 @@ class MisleadingAnswersTest {
         write("a.yaml", ROWS + "compare: { timeline.still.for: [100ms, 200ms] }\n");
         write("b.yaml", ROWS + "compare: { timeline.still.for: [100ms, 300ms] }\n");
         assertThat(run("diff ./a.yaml ./b.yaml")).isEqualTo(1);
-        assertThat(session.out()).contains("=== for=200ms ===\nthe runs part at 0.800");
+        assertThat(session.out())
+                .contains("=== for=200ms against for=300ms ===\nthe runs part at 0.800");
     }
 
     @Test
