@@ -8,10 +8,7 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.time.Duration;
 import java.util.function.IntFunction;
 
 /** Lets workers on this and other machines take part in a swarm, until it is closed. */
@@ -56,16 +53,8 @@ public final class SwarmCoordinator implements AutoCloseable {
     @Override
     public void close() {
         system.tell(CoordinatorActor.Close.NOW);
-        CompletableFuture<?> end = system.getWhenTerminated().toCompletableFuture();
-        try {
-            end.get(GOODBYE_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException late) {
+        if (!ClusterSystem.awaitEnd(system, Duration.ofSeconds(GOODBYE_SECONDS))) {
             system.terminate();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            system.terminate();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("the coordinator did not end", impossible.getCause());
         }
     }
 }

@@ -13,8 +13,12 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Starts actor systems over sockets; all of one name, as members of a cluster have to be. */
 public final class ClusterSystem {
@@ -71,6 +75,28 @@ public final class ClusterSystem {
             return ActorSystem.create(guardian, NAME, config);
         } catch (IOException | RuntimeException taken) {
             throw new CannotListen(at, taken);
+        }
+    }
+
+    /**
+     * Waits for a system's end, which may never come: Artery waits without a limit for its streams,
+     * and one was seen not to end beside a peer that was killed and one that stood still.
+     *
+     * @return whether it has ended; not if the thread was interrupted, which it stays
+     */
+    public static boolean awaitEnd(ActorSystem<?> system, Duration patience) {
+        try {
+            system.getWhenTerminated()
+                    .toCompletableFuture()
+                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException late) {
+            return false;
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException("a system did not end", impossible.getCause());
         }
     }
 

@@ -8,6 +8,7 @@ import io.biplane.clustered.system.HostPort;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,11 @@ import java.util.function.Consumer;
  */
 public record SwarmWorker(Settings settings, Simulator simulator, Consumer<String> news) {
     private static final long POLL_MILLIS = 100;
+
+    /**
+     * After that the next system begins beside the last. Our choice: an end takes a second or two.
+     */
+    private static final Duration END_MAX = Duration.ofSeconds(15);
 
     /**
      * How a worker takes part.
@@ -78,8 +84,7 @@ public record SwarmWorker(Settings settings, Simulator simulator, Consumer<Strin
                 WorkerActor.create(new WorkerActor.Part(name, settings, news, ending), runs),
                 "worker",
                 settings.bind());
-        CompletableFuture<?> end = system.getWhenTerminated().toCompletableFuture();
-        end.thenRun(() -> ending.complete(Ending.LOST));
+        system.getWhenTerminated().thenRun(() -> ending.complete(Ending.LOST));
         try {
             Optional<Ending> reached = Optional.empty();
             while (reached.isEmpty() && !isInterrupted.getAsBoolean()) {
@@ -91,7 +96,7 @@ public record SwarmWorker(Settings settings, Simulator simulator, Consumer<Strin
             return reached.orElse(Ending.INTERRUPTED);
         } finally {
             system.terminate();
-            end.join();
+            ClusterSystem.awaitEnd(system, END_MAX);
         }
     }
 
