@@ -168,7 +168,7 @@ final class Connections {
      * their connection was forgotten on the way.
      */
     void processDied(Peer dead) {
-        for (Peer contact : dead.takeContacts()) {
+        for (Peer contact : dead.contacts()) {
             if (contact != null
                     && contact.isAlive()
                     && contact.isConnectedTo(dead)
@@ -176,12 +176,12 @@ final class Connections {
                 network.send(Packet.Lost.ofConnection(network, dead, contact));
             }
         }
-        resetAll(dead.endpoint());
+        machineDied(dead);
     }
 
     /** A machine lost power: nobody hears of it. */
     void machineDied(Peer dead) {
-        dead.takeContacts();
+        dead.forgetContacts();
         resetAll(dead.endpoint());
     }
 

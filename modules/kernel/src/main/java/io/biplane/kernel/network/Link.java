@@ -11,10 +11,12 @@ import io.biplane.kernel.trace.TraceEvent;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -47,6 +49,10 @@ final class Link {
     /** Of the connection between two processes: what a rule delays, and what waits behind that. */
     private final ArrayDeque<Delayed> delayed = new ArrayDeque<>();
 
+    /** Resets that a rule delays and that nothing has overtaken, the last to arrive first. */
+    private final PriorityQueue<LateReset> lateResets = new PriorityQueue<>(
+            Comparator.comparingLong(LateReset::arrivesAtNanos).reversed());
+
     private LinkSpec spec;
     private long sendingUntilNanos;
 
@@ -57,6 +63,8 @@ final class Link {
      */
     private record Delayed(
             Packet packet, long sentAtNanos, long behindNanos, long arrivesAtNanos) {}
+
+    private record LateReset(Packet.Lost reset, long arrivesAtNanos) {}
 
     /** When the last of some messages arrives. */
     static final class LastArrival {
@@ -244,6 +252,13 @@ final class Link {
 
     /** All of a message is on its way. */
     void schedule(TcpSender over, Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
+        if (packet instanceof Packet.Lost reset
+                && over == tcp
+                && passage.inOrder()
+                && (isPerSession() || reset.isOfNoProcess())) {
+            travel(reset, aside(reset, arrivesAtNanos, passage.extraNanos()));
+            return;
+        }
         long behindNanos = last.atNanos;
         long arrival = passage.inOrder()
                 ? inOrder(over, arrivesAtNanos, passage.extraNanos())
@@ -256,7 +271,37 @@ final class Link {
                 delayed.add(new Delayed(packet, network.loop().nowNanos(), behindNanos, arrival));
             }
         }
+        if (!lateResets.isEmpty() && !(packet instanceof Packet.Lost)) {
+            overtakeResets(arrival);
+        }
         travel(packet, arrival);
+    }
+
+    /**
+     * When a reset arrives that is in no later connection's way: for what a rule adds, to it or to
+     * the last words before it, nothing waits (docs/decisions/0369).
+     */
+    private long aside(Packet.Lost reset, long arrivesAtNanos, long extraNanos) {
+        long ownNanos = arrivesAtNanos - extraNanos;
+        long inLineNanos =
+                tcp.last().behind(isPerSession() ? undelayed.behind(ownNanos) : ownNanos);
+        long lastWordsNanos = last.behind(inLineNanos);
+        long arrival =
+                Math.max(inLineNanos + extraNanos, reset.isOfNoProcess() ? 0 : lastWordsNanos);
+        if (arrival > inLineNanos) {
+            lateResets.add(new LateReset(reset, arrival));
+        }
+        return arrival;
+    }
+
+    private void overtakeResets(long arrivesAtNanos) {
+        while (!lateResets.isEmpty() && lateResets.peek().arrivesAtNanos() > arrivesAtNanos) {
+            lateResets.poll().reset().overtake();
+        }
+        if (!lateResets.isEmpty()
+                && lateResets.peek().arrivesAtNanos() <= network.loop().nowNanos()) {
+            lateResets.clear();
+        }
     }
 
     private void travel(Packet packet, long arrival) {
@@ -320,8 +365,7 @@ final class Link {
 
     /**
      * The wire keeps the order of all, but what a rule delays is overtaken by other sessions. What
-     * is of the whole process, such as its reset, comes behind the last words of all, and nothing
-     * overtakes it.
+     * is of the whole process comes behind the last words of all, and nothing overtakes it.
      *
      * @param extraNanos how much of its time a rule has added
      */

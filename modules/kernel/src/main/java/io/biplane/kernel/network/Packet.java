@@ -337,6 +337,9 @@ public abstract class Packet extends SimEvent {
         /** The process with which the reader's connection is over; empty for a refusal. */
         private final Optional<Peer> over;
 
+        /** Whether its sender's host has spoken in a later connection, which it does not end. */
+        private boolean isOvertaken;
+
         Lost(
                 Network network,
                 Peer from,
@@ -354,6 +357,18 @@ public abstract class Packet extends SimEvent {
         /** Tells {@code reader} that its connection with {@code over} is no more. */
         static Lost ofConnection(Network network, Peer over, Peer reader) {
             return new Lost(network, over, reader, over.hostName(), "", Optional.of(over));
+        }
+
+        /**
+         * Whether a machine answers by it what has come for a process that is gone; the reset at a
+         * process's end is that process's.
+         */
+        boolean isOfNoProcess() {
+            return from == null || !from.isAlive() && !from.isConnectedTo(reader);
+        }
+
+        void overtake() {
+            isOvertaken = true;
         }
 
         @Override
@@ -383,7 +398,7 @@ public abstract class Packet extends SimEvent {
 
         @Override
         public void fire() {
-            boolean isNews = over.isEmpty() || reader.isConnectedTo(over.get());
+            boolean isNews = !isOvertaken && (over.isEmpty() || reader.isConnectedTo(over.get()));
             if (reader.isAlive() && to.isPowered() && isNews) {
                 network.connections().wasReset(reader, network.endpoint(host), service, over);
             }

@@ -116,13 +116,12 @@ public abstract class Peer extends LoopProcess {
         }
     }
 
-    /**
-     * All connections of this process, by endpoint index; entries may be null. They are forgotten
-     * by this call.
-     */
-    final Peer[] takeContacts() {
-        Peer[] taken = contacts;
+    /** All connections of this process, by endpoint index; entries may be null. */
+    final Peer[] contacts() {
+        return contacts.clone();
+    }
+
+    final void forgetContacts() {
         contacts = new Peer[0];
-        return taken;
     }
 }
