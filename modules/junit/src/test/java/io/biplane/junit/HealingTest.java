@@ -164,4 +164,28 @@ class HealingTest {
     void the_system_is_that_of_the_first_cluster(Cluster cluster) {
         assertThat(cluster.virtualCluster("system").sql().query("SELECT 1")).hasSize(1);
     }
+
+    @BiplaneTest(seeds = 1)
+    void who_switches_off_a_node_that_is_down_answers_for_it(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault killed = chaos.kill("n1");
+        Fault off = chaos.powerOff("n1");
+
+        killed.heal();
+        assertThat(cluster.node("n1").isRunning()).isFalse();
+        assertThat(off.isOver()).isFalse();
+
+        off.heal();
+        clock.await(off::isOver).within("20s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "clusters.sim.spare_nodes=1")
+    void a_move_is_over_when_the_node_serves_again(Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault move = chaos.inject("move_node: { node: n1, to: n4 }");
+
+        clock.await(move::isOver).within("30s");
+
+        assertThat(cluster.node("n4").isReady()).isTrue();
+    }
 }

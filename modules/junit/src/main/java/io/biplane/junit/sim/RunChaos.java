@@ -8,15 +8,14 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.runner.step.DisruptedNode;
 
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Steps added to the timeline of the thread's run. */
@@ -38,17 +37,21 @@ final class RunChaos implements Chaos {
             test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
             return LeftOut.INSTANCE;
         }
-        TreeSet<String> down = running();
+        List<DisruptedNode> before =
+                nodes().map(SimNode::location).map(DisruptedNode::new).toList();
+        List<SimNode> running = nodes().filter(SimNode::isRunning).toList();
         TimelineStep read = read(test, id, typed.get());
         refuseWhatNobodyFeels(test, read);
         begin(test, test.trace().begins(read));
-        down.removeAll(running());
+        // Who switches a machine off answers for it, also if its process was gone before.
+        List<Taken> down = before.stream()
+                .filter(node -> !node.isKept() || running.contains(node.machine()))
+                .map(DisruptedNode::machine)
+                .filter(node -> !node.isRunning())
+                .map(Taken::new)
+                .toList();
         if (!down.isEmpty()) {
-            return new Down(
-                    nodes().filter(node -> down.contains(node.name()))
-                            .map(Taken::new)
-                            .toList(),
-                    Optional.of(id).filter(own -> read.forNanos().isPresent()));
+            return new Down(down, Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(read, window(read).isEmpty())
@@ -103,12 +106,6 @@ final class RunChaos implements Chaos {
 
     private static Stream<SimNode> nodes() {
         return RunningTest.here().run().clusters().nodes().stream();
-    }
-
-    private static TreeSet<String> running() {
-        return nodes().filter(SimNode::isRunning)
-                .map(SimNode::name)
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static TimelineStep read(RunningTest test, String id, String step) {
@@ -231,22 +228,29 @@ final class RunChaos implements Chaos {
     private static final class Taken {
         private final SimNode node;
 
-        /** Present from the start of its next process on. */
-        private Optional<BooleanSupplier> hasEndedAgain = Optional.empty();
+        /**
+         * Whether another step has had it: since its end, or since the start of its next process.
+         */
+        private BooleanSupplier isTakenOver;
+
+        private boolean hasStarted;
 
         Taken(SimNode node) {
             this.node = node;
 
-            node.whenRunning(() -> hasEndedAgain = Optional.of(node.isTakenOverFromNow()));
+            isTakenOver = node.isTakenOverFromNow();
+            node.whenRunning(() -> {
+                isTakenOver = node.isTakenOverFromNow();
+                hasStarted = true;
+            });
         }
 
         boolean isBack() {
-            return node.isReady()
-                    || hasEndedAgain.filter(BooleanSupplier::getAsBoolean).isPresent();
+            return node.isReady() || isTakenOver.getAsBoolean();
         }
 
         boolean isKept() {
-            return hasEndedAgain.isEmpty();
+            return !hasStarted && !isTakenOver.getAsBoolean();
         }
     }
 

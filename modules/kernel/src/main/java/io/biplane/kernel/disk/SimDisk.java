@@ -60,8 +60,9 @@ public final class SimDisk {
     private long usedBytes;
     /** Changes reported since the disk was made. */
     private long changeCount;
-    /** Changes that left {@link #unsynced} at its old end since the disk was made. */
-    private long durableCount;
+    /** Changes that were told to be durable, whether they are or not. */
+    private long promisedCount;
+
     /** Raised by a power loss: syncs begun before it never complete. */
     private int powerCycle;
 
@@ -223,6 +224,9 @@ public final class SimDisk {
             if (!failingSyncs && !losingSyncs) {
                 makeDurable(oldest.coversCount());
             }
+            if (!failingSyncs) {
+                promisedCount = Math.max(promisedCount, oldest.coversCount());
+            }
             SyncOutcome outcome = failingSyncs ? SyncOutcome.FAILED : SyncOutcome.SYNCED;
             tell(oldest.process(), () -> oldest.listener().onSync(outcome));
         }
@@ -253,10 +257,14 @@ public final class SimDisk {
     }
 
     private void makeDurable(long untilCount) {
-        while (durableCount < untilCount) {
-            unsynced.pollFirst();
-            durableCount++;
+        while (durableCount() < untilCount) {
+            unsynced.removeFirst();
         }
+    }
+
+    /** Changes that no loss of power can undo any more. */
+    private long durableCount() {
+        return changeCount - unsynced.size();
     }
 
     /**
@@ -283,7 +291,6 @@ public final class SimDisk {
             }
             undone++;
         }
-        durableCount = changeCount;
         note("disk.power_loss", undone + " changes undone, " + kept + " torn in");
         if (kept > 0 && undone > 0) {
             note("disk.partly_written", kept + " of " + (kept + undone) + " changes");
@@ -304,7 +311,6 @@ public final class SimDisk {
     public void wipe() {
         dispose();
         unsynced.clear();
-        durableCount = changeCount;
         usedBytes = 0;
         forgetOperations();
     }
@@ -449,6 +455,11 @@ public final class SimDisk {
     /** Changes that a power loss now would undo. */
     public int unsyncedCount() {
         return unsynced.size();
+    }
+
+    /** Whether a power loss now would undo a change that a sync has told to be durable. */
+    public boolean hasLostSyncs() {
+        return promisedCount > durableCount();
     }
 
     boolean hasUnsynced(String volume) {

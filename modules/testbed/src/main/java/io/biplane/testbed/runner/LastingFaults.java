@@ -86,13 +86,27 @@ final class LastingFaults {
     /**
      * A fault that does nothing unless one of its machines loses its power is in force.
      *
-     * @param afterNanos how long after its end that may still show it
+     * @param afterNanos how long after its end that may still show it, and again while a sync is
+     *     lost
      */
     void awaitsPowerLoss(Firing firing, Fault fault, long afterNanos) {
         dormant.put(firing.step().id(), firing);
-        Runnable judge = () -> giveUp(firing);
-        fault.onEnd(afterNanos == 0 ? judge : () -> world.simulation().after(afterNanos, judge));
+        fault.onEnd(afterNanos == 0 ? () -> giveUp(firing) : () -> giveUpAfter(afterNanos, firing));
         began(firing, fault, Danger.NONE);
+    }
+
+    /**
+     * A machine whose process is dead, paused or stalled makes no sync that keeps what was lost.
+     */
+    private void giveUpAfter(long nanos, Firing firing) {
+        world.simulation().after(nanos, () -> {
+            if (firing.nodes().stream()
+                    .anyMatch(node -> world.simulation().host(node).disk().hasLostSyncs())) {
+                giveUpAfter(nanos, firing);
+            } else {
+                giveUp(firing);
+            }
+        });
     }
 
     /** Has a step judged when its fault ends, or else the run. */
@@ -144,6 +158,14 @@ final class LastingFaults {
                     firing.progress(),
                     firing.progress()::complete);
         }
+    }
+
+    /** Names of the machines that some fault is about. */
+    List<String> machines() {
+        return lasting.values().stream()
+                .flatMap(fault -> fault.firing().sides().stream())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Whether the fault of a step is in force. */

@@ -18,6 +18,7 @@ import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.Disruptions.Disruption;
+import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
 
 import java.time.Duration;
@@ -27,7 +28,6 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -35,17 +35,12 @@ import java.util.function.Supplier;
  * crash.
  */
 final class NodeVerbs {
-    /**
-     * A process that neither serves nor refuses after this long counts as failed to come up. Our
-     * choice: past every boot path.
-     */
-    private static final long BOOT_PATIENCE_NANOS = 60_000_000_000L;
-
     private final World world;
     private final Waiting waiting;
 
     private final BudgetGuard guard;
     private final Disruptions disruptions;
+    private final Starts starts;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
@@ -54,7 +49,9 @@ final class NodeVerbs {
             Waiting waiting,
             BudgetGuard guard,
             Disruptions disruptions,
+            Starts starts,
             BooleanSupplier isOver) {
+        this.starts = starts;
         this.world = world;
         this.waiting = waiting;
         this.guard = guard;
@@ -456,15 +453,7 @@ final class NodeVerbs {
 
     /** Goes on once each node serves or will not, or neither happened for too long. */
     void awaitUp(List<Location> nodes, Runnable next) {
-        long deadline = world.simulation().nowNanos() + BOOT_PATIENCE_NANOS;
-        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
-        Predicate<DisruptedNode> isSettled = one -> one.machine().isReady()
-                || one.machine().refusal().isPresent()
-                || one.isDrainedEarly();
-        waiting.until(
-                () -> started.stream().allMatch(isSettled)
-                        || world.simulation().nowNanos() >= deadline,
-                next);
+        waiting.until(starts.areOver(nodes), next);
     }
 
     private void judge(SimNode node, Optional<Refusal> refusal, Firing firing) {

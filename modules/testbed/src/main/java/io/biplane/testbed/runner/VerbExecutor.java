@@ -14,11 +14,14 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -136,7 +139,9 @@ final class VerbExecutor {
                 targets::nameOf,
                 disruptions::awaited,
                 faults::isCollecting);
-        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, () -> isOver);
+        Starts starts =
+                new Starts(world.clusters(), world.simulation()::nowNanos, this::underFaults);
+        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, starts, () -> isOver);
         this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
@@ -145,6 +150,12 @@ final class VerbExecutor {
                 admin,
                 new FaultVerbs(faults, lasting, targets::range, world, guard),
                 lasting);
+    }
+
+    private Set<String> underFaults() {
+        Set<String> machines = new TreeSet<>(lasting.machines());
+        machines.addAll(disruptions.keptForNow());
+        return machines;
     }
 
     /** Begins a step; what it does goes on in virtual time. */

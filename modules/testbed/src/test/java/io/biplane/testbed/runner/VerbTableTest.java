@@ -14,7 +14,7 @@ class VerbTableTest {
     @Test
     void when_aVerbIsPermitted_then_theTableHasItsExecutor() {
         // Executors are made, none is asked: what they would act upon is not there.
-        NodeVerbs nodes = new NodeVerbs(null, null, null, null, null);
+        NodeVerbs nodes = new NodeVerbs(null, null, null, null, null, null);
         LastingFaults lasting = new LastingFaults(null, new SelfEnded(null, nodes), null);
         VerbTable table = new VerbTable(
                 nodes,

@@ -103,6 +103,15 @@ public final class Disruptions {
         return disruption;
     }
 
+    /** Names of the nodes that a step has taken and will bring back, by its {@code for}. */
+    public List<String> keptForNow() {
+        return meant(step -> step.forNanos().isPresent()).stream()
+                .flatMap(disruption -> disruption.nodes.stream())
+                .filter(DisruptedNode::isKept)
+                .map(node -> node.machine().name())
+                .toList();
+    }
+
     /** Names of the nodes whose turn is still to come. */
     public List<String> awaited() {
         return open.stream()

@@ -1,0 +1,64 @@
+package io.biplane.testbed.runner.step;
+
+import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.SimNode.Location;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Says how long a step waits for the nodes that it has started (docs/decisions/0368).
+ *
+ * @param nowNanos virtual time
+ * @param underFaults names of the machines that are under a fault which will end
+ */
+public record Starts(
+        SimClusters clusters, LongSupplier nowNanos, Supplier<Set<String>> underFaults) {
+    /**
+     * A process that neither serves nor refuses after this long without a fault in its way counts
+     * as failed to come up. Our choice: past every boot path.
+     */
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
+
+    /**
+     * Whether each of some nodes, which have just been started, serves or will not, or neither has
+     * happened for too long. Is to be polled.
+     */
+    public BooleanSupplier areOver(List<Location> nodes) {
+        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
+        return new BooleanSupplier() {
+            private long sinceNanos = nowNanos.getAsLong();
+
+            @Override
+            public boolean getAsBoolean() {
+                List<SimNode> open = started.stream()
+                        .filter(one -> !isSettled(one))
+                        .map(DisruptedNode::machine)
+                        .toList();
+                if (open.stream().anyMatch(Starts.this::isHindered)) {
+                    sinceNanos = nowNanos.getAsLong();
+                }
+                return open.isEmpty() || nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS;
+            }
+        };
+    }
+
+    private static boolean isSettled(DisruptedNode one) {
+        return one.machine().isReady()
+                || one.machine().refusal().isPresent()
+                || one.isDrainedEarly();
+    }
+
+    /** By a fault of its own machine, or by faults that leave no majority whole. */
+    private boolean isHindered(SimNode node) {
+        Set<String> faulty = underFaults.get();
+        List<SimNode> members = Availability.members(clusters.of(node.name()));
+        long hit = members.stream().filter(one -> faulty.contains(one.name())).count();
+        return node.isRunning() && (faulty.contains(node.name()) || 2 * hit >= members.size());
+    }
+}
