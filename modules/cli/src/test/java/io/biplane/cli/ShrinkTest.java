@@ -162,7 +162,9 @@ class ShrinkTest {
                 timeline: [{ at: 1s, sql: ALTER VIRTUAL CLUSTER main STOP SERVICE }]
                 budget: { quiet: [[4s, 7s]] }
                 horizon: 8s
-                """)).containsPattern("only: \\[1/[0-9]+]");
+                """))
+                // One that is acknowledged: without any, that would be the failure.
+                .containsPattern("only: \\[1/[0-9]+, 1/[0-9]+]");
     }
 
     @ParameterizedTest
@@ -183,6 +185,112 @@ class ShrinkTest {
         assertThat(session.run("shrink", "" + file, "--out", "" + folder.resolve("small.yaml")))
                 .isEqualTo(2);
         assertThat(session.err()).contains("something did not happen that had to");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_demand_of_a_loads_table_keeps_the_load() throws Exception {
+        assertThat(shrunk("""
+                scenario: five keys are not six
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s, keys: 5, read_percent: 0 } }
+                timeline: [{ at: 2s, sql: { virtual_cluster: main, statement: "SELECT count(*) FROM kv", rows: ["6"] } }]
+                horizon: 3s
+                """)).contains("keys: 5", "nodes: 1").doesNotContain("only");
+    }
+
+    /** Alone, the last step is refused by no cluster. */
+    @Test
+    @Tag("slow")
+    void a_refusal_that_is_demanded_keeps_what_went_before() throws Exception {
+        assertThat(shrunk("""
+                scenario: the system is not finalized, so its old binary starts
+                clusters: { east: { nodes: 1, storage: heap, version: "24.1" } }
+                timeline:
+                  - { at: 1s, id: up, restart: { node: n1, version: "24.2" } }
+                  - { at: 8s, id: back, restart: { node: n1, version: "24.1", expect_error: incompatible } }
+                horizon: 15s
+                """)).contains("id: up", "id: back");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_step_that_is_cut_off_keeps_its_time_and_its_cause() throws Exception {
+        assertThat(shrunk("""
+                scenario: a drain waits for a transaction
+                clusters: { east: { nodes: 1, storage: heap } }
+                timeline:
+                  - { at: 1s, id: open, abandon_transaction: { node: n1, statement: "SELECT 1" } }
+                  - { at: 2s, id: leave, drain: n1 }
+                horizon: 6s
+                strict: true
+                """)).contains("id: open", "horizon: 6s");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"overall", "overall with omit=first"})
+    void steps_that_a_variant_omits_hold_nothing_back(String scope) throws Exception {
+        assertThat(shrunk("""
+                scenario: one of two steps is omitted
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                compare: { omit: [first, second] }
+                timeline:
+                  - { at: 1s, id: first, pause: n1, for: 100ms }
+                  - { at: 2s, id: second, pause: n1, for: 1s }
+                  - { at: 4s, id: innocent, pause: n1, for: 100ms }
+                horizon: 5s
+                expect:
+                  during innocent: { kv.errors: 0 }
+                  SCOPE: { kv.max: < 500ms }
+                """.replace("SCOPE", scope)))
+                .contains("id: second")
+                .doesNotContain("innocent");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_check_of_one_variant_is_all_that_stays_expected() throws Exception {
+        assertThat(shrunk("""
+                scenario: rows are deleted
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s, read_percent: 0, until: 1s } }
+                compare: { load.kv.keys: [10, 20] }
+                timeline:
+                  - { at: 1200ms, id: innocent, pause: n1, for: 100ms }
+                  - { at: 2s, sql: { virtual_cluster: main, statement: DELETE FROM kv } }
+                horizon: 3s
+                expect:
+                  always: [no_lost_writes(kv) with keys=10]
+                  during innocent: { kv.errors: 0 }
+                """)).contains("no_lost_writes(kv)").doesNotContain("innocent");
+    }
+
+    /** With the failed operation alone, nothing would be acknowledged. */
+    @Test
+    @Tag("slow")
+    void a_result_has_no_worse_failure_than_its_own() throws Exception {
+        shrunk("""
+                scenario: errors
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s, keys: 5, timeout: 1s } }
+                timeline: [{ at: 1s, pause: n1, for: 2s }]
+                horizon: 6s
+                expect: { overall: { kv.errors: 0 } }
+                """);
+        assertThat(folder.resolve("small.yaml")).content().doesNotContain("acknowledged(kv)");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_story_with_a_line_break_stays_a_comment() throws Exception {
+        assertThat(shrunk("""
+                scenario: a row with two lines
+                clusters: { east: { nodes: 1, storage: heap } }
+                timeline: [{ at: 1s, sql: { statement: "SELECT 'a\\nb\\e'", rows: ["c"] } }]
+                horizon: 2s
+                """).strip()).startsWith("scenario:");
     }
 
     private String shrunk(String scenario) throws Exception {

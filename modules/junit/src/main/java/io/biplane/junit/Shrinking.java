@@ -5,7 +5,10 @@ import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.PartText;
 import io.biplane.junit.shrink.Shrinker;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -92,7 +95,8 @@ final class Shrinking {
             plan.corpus().keepOnly(seed, "");
             return Part.WHOLE;
         }
-        Part smallest = new Shrinker(this::failing, whole.course(), whole.removable(), isOver)
+        Part smallest = new Shrinker(
+                        this::failing, whole.course(), whole.removable(), premises(), isOver)
                 .shrink(known);
         if (isOver.getAsBoolean()) {
             verdict = "nothing smaller was found before the budget, or biplane.shrink, was used up";
@@ -113,6 +117,16 @@ final class Shrinking {
         return isOfTest
                 && !whole.course().steps().isEmpty()
                 && failing(Part.WHOLE.withSteps(List.of())).isPresent();
+    }
+
+    private Premises premises() {
+        List<CheckResult> failed = whole.result().run().stream()
+                .filter(run -> whole.result().broken().equals(Optional.of(FailureClass.Kind.STEP)))
+                .flatMap(run -> run.variants().stream())
+                .flatMap(variant -> variant.findings().checks().stream())
+                .filter(check -> check.outcome() == Outcome.BROKEN)
+                .toList();
+        return Premises.of(whole.course().fired(), whole.course().loads(), failed);
     }
 
     /** What was enough when this seed failed before. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
@@ -106,5 +107,47 @@ class ShrinkingTest {
                 .contains("biplane.only: 'sometimes' is no part of a run, such as");
         assertThat(failure("biplane.only", "even"))
                 .contains("biplane.only is some of one seed's run: name it, -Dbiplane.seed=1");
+    }
+
+    static class Counted {
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock) {
+            for (String step : List.of(
+                    "pause: n2, for: 10ms",
+                    "sql: CREATE TABLE t (id INT PRIMARY KEY)",
+                    "sql: 'INSERT INTO t VALUES (1), (2)'",
+                    "sql: { statement: SELECT count(*) FROM t, rows: ['3'] }")) {
+                chaos.inject(step);
+                clock.run("500ms");
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_statement_keeps_those_that_made_its_rows() {
+        assertThat(Launched.run(Counted.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("3 of 4 steps", "rows were [[2]]");
+    }
+
+    static class Drawn {
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock) {
+            chaos.inject("pause: n2, for: 10ms");
+            Fault cut = chaos.inject("one_way: { from: n1, to: any_node }, for: 1s");
+            clock.run("100ms");
+            assertThat(cut.isOver()).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void steps_go_beside_one_that_names_a_node_and_draws_another() {
+        assertThat(Launched.run(Drawn.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("1 of 2 steps");
     }
 }

@@ -3,6 +3,7 @@ package io.biplane.cli.shrink;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
@@ -17,12 +18,11 @@ import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
+import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
@@ -151,27 +151,42 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
      */
     Tree plain(Judge judge) {
         List<String> ids = scenario.timeline().stream().map(TimelineStep::id).toList();
+        // A value of 'omit' that stays compared names its steps.
+        boolean namesSteps = scenario.variant().choices().stream()
+                .anyMatch(choice ->
+                        choice.path().equals(ScenarioKeys.OMIT.name()) && isNamed(choice));
         Tree plain = Cuts.withSteps(
                 tree,
                 Cuts.steps(tree).stream()
-                        .filter(step -> step.at(StepKeys.ID.name())
-                                .filter(id -> id instanceof Tree.Scalar scalar
-                                        && ids.contains(scalar.text()))
-                                .isPresent())
+                        .filter(step -> namesSteps
+                                || step.at(StepKeys.ID.name())
+                                        .filter(id -> id instanceof Tree.Scalar scalar
+                                                && ids.contains(scalar.text()))
+                                        .isPresent())
                         .toList());
-        plain = Overlay.without(plain, ScenarioKeys.FAULTS.name());
-        plain = Overlay.without(plain, ScenarioKeys.OMIT.name());
         plain = Overlay.without(plain, ScenarioKeys.DESCRIPTION.name());
         for (Variant.Choice choice : scenario.variant().choices()) {
-            if (bounds().noneMatch(
-                            bound -> bound.scope().variant().equals(Optional.of(choice.label())))) {
+            if (!isNamed(choice)) {
                 plain = Overlay.without(with(plain, choice), List.of(COMPARE, choice.path()));
             }
         }
+        // After the choices: one of them may name steps that are gone.
+        plain = Overlay.without(plain, ScenarioKeys.FAULTS.name());
+        plain = Overlay.without(plain, ScenarioKeys.OMIT.name());
         if (plain.at(COMPARE).map(Tree::keys).orElse(List.of()).isEmpty()) {
             plain = Overlay.without(plain, COMPARE);
         }
         return Expected.only(plain, failure, judge);
+    }
+
+    /** Whether what is broken is expected of this value alone. */
+    private boolean isNamed(Variant.Choice choice) {
+        return Stream.concat(
+                        bounds().map(bound -> bound.scope().variant()),
+                        scenario.expectations().always().stream()
+                                .filter(check -> check.label().equals(failure.name()))
+                                .map(Check::variant))
+                .anyMatch(Optional.of(choice.label())::equals);
     }
 
     private Tree with(Tree file, Variant.Choice choice) {
@@ -232,27 +247,26 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                 bound.metric() instanceof Metric.OfLoad ofLoad && isMeant.test(ofLoad.metric()));
     }
 
+    Premises premises() {
+        return Premises.of(
+                judged.fired().stream()
+                        .map(window -> scenario.steps(window.step()).get(0))
+                        .toList(),
+                scenario.loads(),
+                judged.run().variants().stream()
+                        .flatMap(variant -> variant.checks().stream())
+                        .filter(failure::includes)
+                        .toList());
+    }
+
     /**
-     * Ids of the statements up to one whose demand is what failed; none for another failure.
-     * Without those that made its rows or settings it would fail for that reason alone.
+     * Whether another run fails in the same way, and in no worse one, which every command would
+     * tell first. What the file has allowed by {@code not} is worse in any file without that.
      */
-    List<String> demandedOf() {
-        List<String> failed = judged.run().variants().stream()
-                .flatMap(variant -> variant.checks().stream())
-                .filter(failure::includes)
-                .map(CheckResult::name)
-                .toList();
-        List<String> statements = new ArrayList<>();
-        for (FaultWindow window : judged.fired()) {
-            if (scenario.steps(window.step()).get(0).verb().facts().course()
-                    == VerbFacts.Course.STATEMENT) {
-                statements.add(window.step());
-                if (failed.contains("step " + window.step())) {
-                    return statements;
-                }
-            }
-        }
-        return List.of();
+    boolean isShownBy(Judged other) {
+        List<FailureClass> failures = other.run().failures();
+        boolean allowsWorse = !scenario.expectations().always().stream().allMatch(Check::hasToHold);
+        return failures.contains(failure) && (allowsWorse || failures.get(0).equals(failure));
     }
 
     /** How much there is until the failure is over. */

@@ -36,9 +36,17 @@ record Result(Path path) {
 
     /** Writes a scenario below lines of comment. */
     void write(String title, List<String> lines, String scenario) throws IOException {
-        StringBuilder text = new StringBuilder(HEAD).append(title).append('\n');
-        lines.forEach(line -> text.append(("# " + line).stripTrailing()).append('\n'));
+        StringBuilder text = new StringBuilder(comment(HEAD + title));
+        lines.forEach(line -> text.append(comment("# " + line)));
         Files.writeString(path, text.append(scenario), StandardCharsets.UTF_8);
+    }
+
+    /** Rows and messages may have line breaks, and characters that YAML allows nowhere. */
+    private static String comment(String line) {
+        return line.replaceAll("\\R", "\n#   ")
+                        .replaceAll("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF&&[^\n]]", " ")
+                        .stripTrailing()
+                + "\n";
     }
 
     /** A file beside it for something else that was found. */

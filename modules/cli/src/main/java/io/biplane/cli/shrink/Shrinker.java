@@ -1,13 +1,16 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.scenario.language.grammar.ClusterKeys;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
+import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -39,8 +42,7 @@ final class Shrinker {
     /** Ids of steps that stay whatever is tried. */
     private final List<String> fixed = new ArrayList<>();
 
-    /** Whether the failure is what a statement demands. */
-    private boolean isOfDemand;
+    private Premises premises = Premises.NONE;
 
     /** The smallest file so far that fails as wanted. */
     private Tree best;
@@ -64,8 +66,8 @@ final class Shrinker {
      * @param baseline how the file given failed
      */
     Tree shrink(Baseline baseline) {
-        fixed.addAll(baseline.demandedOf());
-        isOfDemand = !fixed.isEmpty();
+        premises = baseline.premises();
+        fixed.addAll(premises.steps());
         Tree plain = baseline.plain(judge);
         begin(plain, baseline);
         Tree loaded = Cuts.until(plain, baseline.endNanos());
@@ -108,9 +110,13 @@ final class Shrinker {
             details();
             if (!baseline.isOfMany()) {
                 shorterRun(baseline.failure());
-                openLoads(baseline.failure());
-                operations();
-                shorterSteps();
+                if (!premises.needsLoads()) {
+                    openLoads(baseline.failure());
+                    operations();
+                }
+                if (!premises.isOfRefusal()) {
+                    shorterSteps();
+                }
             }
         }
     }
@@ -122,6 +128,9 @@ final class Shrinker {
      * @return whether a step went
      */
     private boolean fewerStepsOnceTidied(Baseline baseline) {
+        if (premises.isOfRefusal()) {
+            return false;
+        }
         certainNodes();
         // A bound, or what a step demands, would be broken by coming too early alone.
         if (baseline.failure().kind().compareTo(FailureClass.Kind.CHECK) <= 0 && soonerSteps()) {
@@ -129,7 +138,7 @@ final class Shrinker {
         }
         fewer(() -> Counts.ofClusters(best));
         // Operations that share a client wait for each other, which would break any bound.
-        if (!baseline.isOfMany()) {
+        if (!baseline.isOfMany() && !premises.needsLoads()) {
             fewer(() -> Counts.ofLoads(best, scenario()));
         }
         int stepCount = Cuts.steps(best).size();
@@ -141,8 +150,10 @@ final class Shrinker {
     private boolean boldly(Tree file, long endNanos) {
         Tree cut = Cuts.until(file, endNanos);
         List<Tree> bold = new ArrayList<>();
-        bold.add(Overlay.without(cut, Cuts.LOAD));
-        THINNED.forEach(every -> bold.add(thinned(cut, every)));
+        if (!premises.needsLoads()) {
+            bold.add(Overlay.without(cut, Cuts.LOAD));
+            THINNED.forEach(every -> bold.add(thinned(cut, every)));
+        }
         bold.add(cut);
         bold.add(file);
         return firstOf(bold).isPresent();
@@ -271,12 +282,15 @@ final class Shrinker {
     /** Keys that a file may have and need not. */
     private void details() {
         Tree whole = best;
+        long nodeCount = nodeCount(scenario());
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = Cuts.details(whole).stream()
                 .filter(path -> !needed.contains(path))
-                // What a statement shows may be a setting.
-                .filter(path -> !isOfDemand || !path.contains(ClusterKeys.SETTINGS.name()))
-                .filter(path -> judge.read(text(Overlay.without(whole, path))).isPresent())
+                .filter(path -> !isPremise(path))
+                // The usual number may be larger.
+                .filter(path -> judge.read(text(Overlay.without(whole, path)))
+                        .filter(less -> nodeCount(less) <= nodeCount)
+                        .isPresent())
                 .toList();
         leaveOut(removable, kept -> {
             Tree rest = whole;
@@ -285,6 +299,21 @@ final class Shrinker {
             }
             return rest;
         });
+    }
+
+    /**
+     * What a statement shows may be a setting; what is refused may be so for any key of a cluster.
+     */
+    private boolean isPremise(List<String> path) {
+        return !premises.steps().isEmpty() && path.contains(ClusterKeys.SETTINGS.name())
+                || premises.isOfRefusal() && path.get(0).equals(ScenarioKeys.CLUSTERS.name())
+                || premises.needsLoads() && path.get(0).equals(Cuts.LOAD);
+    }
+
+    private static long nodeCount(Scenario scenario) {
+        return scenario.clusters().stream()
+                .mapToLong(cluster -> cluster.founders().size())
+                .sum();
     }
 
     /** The horizon that a run needs which has stopped at the last trial's instant. */
@@ -310,6 +339,10 @@ final class Shrinker {
     }
 
     private void shorterRun(FailureClass failure) {
+        // A step is cut off by any end that comes earlier.
+        if (CheckResult.isOfStrict(failure.name())) {
+            return;
+        }
         if (failure.kind().endsRun() && trials.endedAtNanos() < scenario().horizonNanos()) {
             if (behindTheStop() < scenario().horizonNanos()) {
                 firstOf(List.of(Cuts.until(best, behindTheStop())));

@@ -53,7 +53,7 @@ final class Shrinking {
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Trials trials = new Trials(
                     judge,
-                    baseline.failure(),
+                    baseline,
                     threads.executor(),
                     () -> environment.interruption().isRequested()
                             || environment.nanos().getAsLong() - startedAt > means.budgetNanos());

@@ -27,7 +27,7 @@ public record Smallest(Judge judge, Baseline baseline, String text) {
      * @param over polled between events; once true, the smallest so far is taken
      */
     public static Smallest of(Judge judge, Baseline baseline, BooleanSupplier over) {
-        Trials trials = new Trials(judge, baseline.failure(), Runnable::run, over);
+        Trials trials = new Trials(judge, baseline, Runnable::run, over);
         return of(judge, baseline, trials, file -> {});
     }
 

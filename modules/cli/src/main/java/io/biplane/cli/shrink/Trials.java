@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  */
 final class Trials {
     private final Judge judge;
-    private final FailureClass wanted;
+    private final Baseline wanted;
     private final Executor executor;
     /** The budget is used up, or the user has had enough. */
     private final BooleanSupplier over;
@@ -35,7 +35,7 @@ final class Trials {
     /** How far the last run that failed as wanted went. */
     private long endedAtNanos;
 
-    Trials(Judge judge, FailureClass wanted, Executor executor, BooleanSupplier over) {
+    Trials(Judge judge, Baseline wanted, Executor executor, BooleanSupplier over) {
         this.judge = judge;
         this.wanted = wanted;
         this.executor = executor;
@@ -55,7 +55,7 @@ final class Trials {
                     return Optional.empty();
                 }
                 Optional<Judged> judged = judge.run(text, stopped);
-                if (judged.filter(this::failsAsWanted).isPresent()) {
+                if (judged.filter(wanted::isShownBy).isPresent()) {
                     first.accumulateAndGet(index, Math::min);
                 }
                 return judged;
@@ -76,10 +76,6 @@ final class Trials {
         return OptionalInt.of(first.get());
     }
 
-    private boolean failsAsWanted(Judged judged) {
-        return judged.run().failures().contains(wanted);
-    }
-
     private void remember(String text, Optional<Judged> judged) {
         if (judged.isEmpty()) {
             return;
@@ -88,7 +84,7 @@ final class Trials {
         harmless.add(text);
         // What a smaller file no longer keeps is no news; what no run may ever do is.
         judged.get().run().failures().stream()
-                .filter(failure -> failure.kind().compareTo(FailureClass.Kind.EXCEPTION) <= 0)
+                .filter(failure -> failure.kind().endsRun() && !failure.equals(wanted.failure()))
                 .forEach(failure -> others.putIfAbsent(failure, text));
     }
 

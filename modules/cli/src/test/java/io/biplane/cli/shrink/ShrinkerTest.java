@@ -103,7 +103,7 @@ class ShrinkerTest {
         Judge judge = new Judge(engine, "ten.yaml", "test");
         Baseline baseline = Baseline.of(Failing.ofFile(file), Optional.empty(), judge, () -> false);
         try (VariantThreads threads = VariantThreads.of(jobs)) {
-            Trials trials = new Trials(judge, baseline.failure(), threads.executor(), () -> false);
+            Trials trials = new Trials(judge, baseline, threads.executor(), () -> false);
             Tree smallest =
                     new Shrinker(judge, trials, baseline.tree(), file1 -> {}).shrink(baseline);
             String left = TreeWriter.write(smallest);

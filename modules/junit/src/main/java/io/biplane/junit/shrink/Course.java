@@ -11,6 +11,7 @@ import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,14 +21,17 @@ import java.util.Optional;
  * @param loads of the scenario
  * @param steps that began, each at the node that was drawn for it
  * @param endNanos when the run was over
+ * @param fired the same steps as they are written, in the order in which they began
  */
-public record Course(List<LoadSpec> loads, List<Step> steps, long endNanos) {
+public record Course(
+        List<LoadSpec> loads, List<Step> steps, long endNanos, List<TimelineStep> fired) {
     /** Of a run without clusters, or of which nothing is known. */
-    public static final Course NONE = new Course(List.of(), List.of(), 0);
+    public static final Course NONE = new Course(List.of(), List.of(), 0, List.of());
 
     public Course {
         loads = List.copyOf(loads);
         steps = List.copyOf(steps);
+        fired = List.copyOf(fired);
     }
 
     /** Of a run that its test has led as far as it went. */
@@ -42,7 +46,12 @@ public record Course(List<LoadSpec> loads, List<Step> steps, long endNanos) {
                     .ifPresent(window -> steps.add(
                             new Step(step.id(), drawn(step, window, nodes), step.forNanos())));
         }
-        return new Course(scenario.loads(), steps, run.nowNanos());
+        List<TimelineStep> fired = all.stream()
+                .filter(step -> run.window(step.id()).isPresent())
+                .sorted(Comparator.comparingLong(
+                        step -> run.window(step.id()).orElseThrow().fromNanos()))
+                .toList();
+        return new Course(scenario.loads(), steps, run.nowNanos(), fired);
     }
 
     /** The first node that the step came down to, when the seed has drawn it; else empty. */

@@ -47,6 +47,10 @@ public record Part(
             return new Step(id, node, OptionalLong.of(nanos));
         }
 
+        Step drawn() {
+            return new Step(id, "", forNanos);
+        }
+
         /** The step as the test says it, at its node. */
         String at(String typed) {
             return node.isEmpty() ? typed : typed.replace(Cuts.ANY_NODE, node);

@@ -3,6 +3,7 @@ package io.biplane.junit.shrink;
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
+import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
@@ -28,6 +29,7 @@ public final class Shrinker {
 
     private final Oracle oracle;
     private final Set<Removable> removable;
+    private final Premises premises;
     private final BooleanSupplier isOver;
     private final Set<String> tried = new LinkedHashSet<>();
     private Smallest best;
@@ -60,9 +62,19 @@ public final class Shrinker {
      * @param whole what there was in it
      * @param isOver asked before each run
      */
-    public Shrinker(Oracle oracle, Course whole, Set<Removable> removable, BooleanSupplier isOver) {
+    public Shrinker(
+            Oracle oracle,
+            Course whole,
+            Set<Removable> removable,
+            Premises premises,
+            BooleanSupplier isOver) {
+        this.premises = premises;
         this.oracle = oracle;
-        this.removable = removable.isEmpty() ? Set.of() : EnumSet.copyOf(removable);
+        this.removable = EnumSet.noneOf(Removable.class);
+        this.removable.addAll(removable);
+        if (premises.needsLoads()) {
+            this.removable.remove(Removable.OPERATIONS);
+        }
         this.isOver = isOver;
         this.best = new Smallest(Part.WHOLE, whole);
     }
@@ -78,7 +90,11 @@ public final class Shrinker {
             return best.part();
         }
         // Each step at the node that it met: else a draw less is another node for all behind it.
-        firstOf(List.of(best.part().withSteps(best.course().steps())));
+        List<Step> steps = best.course().steps();
+        // Of a step with several nodes the one that was drawn may be another.
+        firstOf(List.of(
+                best.part().withSteps(steps),
+                best.part().withSteps(steps.stream().map(Step::drawn).toList())));
         Part before;
         do {
             before = best.part();
@@ -89,7 +105,9 @@ public final class Shrinker {
             if (removable.contains(Removable.END)) {
                 earlierEnd();
             }
-            shorterSteps();
+            if (!premises.isOfRefusal()) {
+                shorterSteps();
+            }
             if (removable.contains(Removable.OPERATIONS)) {
                 operations();
             }
@@ -102,7 +120,7 @@ public final class Shrinker {
     private OptionalInt firstOf(List<Part> candidates) {
         for (int i = 0; i < candidates.size(); i++) {
             Part part = candidates.get(i);
-            if (!isOver.getAsBoolean() && tried.add(part.toString())) {
+            if (hasPremises(part) && !isOver.getAsBoolean() && tried.add(part.toString())) {
                 Optional<Course> failing = oracle.failing(part);
                 if (failing.isPresent()) {
                     best = new Smallest(part, failing.get());
@@ -111,6 +129,11 @@ public final class Shrinker {
             }
         }
         return OptionalInt.empty();
+    }
+
+    private boolean hasPremises(Part part) {
+        return premises.steps().stream().allMatch(id -> part.step(id).isPresent())
+                && (!premises.needsLoads() || part.operations().isEmpty());
     }
 
     private <T> void leaveOut(List<T> all, Function<List<T>, Part> with) {

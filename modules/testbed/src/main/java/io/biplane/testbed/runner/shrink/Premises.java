@@ -1,0 +1,69 @@
+package io.biplane.testbed.runner.shrink;
+
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.testbed.runner.api.CheckResult;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What the demand of a step rests on. Without it the demand fails on any cluster, mended or not, so
+ * it stays when the run is made smaller (docs/decisions/0370).
+ *
+ * @param steps ids of the steps that stay, the demanding one last; none for another failure
+ * @param isOfRefusal whether it demands a refusal, for which versions, nodes and the lengths of
+ *     faults may be the reason
+ * @param needsLoads whether it demands something of a table that a load writes
+ */
+public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoads) {
+    /** Of a failure that is no step's demand. */
+    public static final Premises NONE = new Premises(List.of(), false, false);
+
+    public Premises {
+        steps = List.copyOf(steps);
+    }
+
+    /**
+     * Of the first step that is a statement or demands a refusal, and has failed.
+     *
+     * @param fired the run's steps, in the order in which they have begun
+     * @param failed the checks that are broken in the way that is looked for
+     */
+    public static Premises of(
+            List<TimelineStep> fired, List<LoadSpec> loads, List<CheckResult> failed) {
+        for (int i = 0; i < fired.size(); i++) {
+            TimelineStep step = fired.get(i);
+            boolean isOfRefusal = step.verb().refusal().isPresent();
+            if ((isOfRefusal || isStatement(step))
+                    && failed.stream()
+                            .anyMatch(check -> check.name().equals("step " + step.id()))) {
+                return new Premises(
+                        fired.subList(0, i + 1).stream()
+                                .filter(earlier -> isOfRefusal || isStatement(earlier))
+                                .map(TimelineStep::id)
+                                .toList(),
+                        isOfRefusal,
+                        step.verb() instanceof AdminVerb.Sql sql
+                                && (isOfRefusal || sql.rows().isPresent())
+                                && loads.stream().anyMatch(load -> mayRead(sql.statement(), load)));
+            }
+        }
+        return NONE;
+    }
+
+    private static boolean isStatement(TimelineStep step) {
+        return step.verb().facts().course() == VerbFacts.Course.STATEMENT;
+    }
+
+    /** A load's table has its name; those of one's own workload have any. */
+    private static boolean mayRead(String statement, LoadSpec load) {
+        return load.workload() instanceof WorkloadSpec.Own
+                || statement
+                        .toLowerCase(Locale.ROOT)
+                        .contains(load.name().toLowerCase(Locale.ROOT));
+    }
+}
