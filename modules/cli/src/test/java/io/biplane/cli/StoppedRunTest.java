@@ -194,6 +194,16 @@ public class StoppedRunTest {
     }
 
     @Test
+    void the_commands_that_its_report_offers_show_the_stop() throws Exception {
+        ScenarioEngine engine = breakingAfter(300_400_000L, scenario -> true);
+        told(engine, 1, "run", file("dark", "horizon: 2s\n"), "--seed=1");
+
+        assertThat(latest().resolve("report.html"))
+                .content()
+                .contains("biplane explain . --at 0.300s", "--step --from 0.200s --until 0.301s");
+    }
+
+    @Test
     void the_events_behind_the_horizon_can_be_stepped_through() throws Exception {
         ScenarioEngine engine = breakingAfter(2_550_000_000L, scenario -> true);
         told(engine, 1, "run", file("dark", "horizon: 1200ms\n"), "--seed=1");
@@ -217,6 +227,12 @@ public class StoppedRunTest {
 
         assertThat(told(engine, 1, "run", file, "--seeds=1..3", "--jobs=1"))
                 .contains("worst   seed 2, FAILED", "held with every seed that ran to its end");
+        assertThat(latest().resolve("summary.html"))
+                .content()
+                .containsPattern("two leaders</td><td[^>]*>1 of 3");
+        assertThat(latest().resolve("summary.json"))
+                .content()
+                .containsPattern("(?s)\"stops\".*two leaders.*\"variants\"");
         // The process that is to confirm it has nothing planted.
         told(
                 breakingAfter(900_000_000L, scenario -> true),

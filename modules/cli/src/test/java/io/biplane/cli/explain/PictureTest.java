@@ -19,6 +19,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -308,5 +309,48 @@ class PictureTest {
 
         assertThat(explained(run, "--follow", "client=kv-3"))
                 .contains("there is no client kv-3", "explained-clients=3-client-kv-3.html");
+    }
+
+    @Test
+    void a_loss_is_drawn_until_the_read_that_shows_it() throws Exception {
+        String run = runWhole(REAL, 1, """
+                scenario: rows are deleted
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s, read_percent: 0, until: 1s } }
+                timeline: [{ at: 1500ms, sql: { virtual_cluster: main, statement: DELETE FROM kv } }]
+                horizon: 2s
+                expect: { always: [no_lost_writes(kv)] }
+                """);
+
+        assertThat(picture(REAL, run))
+                .containsPattern("(?s)1\\.5000s .*DELETE FROM kv.*\n +[2-9]\\.\\d+s +✗");
+        assertThat(Path.of(run, "report.html"))
+                .content()
+                .contains("biplane explain .<")
+                .doesNotContain("--at ");
+    }
+
+    /**
+     * Too few errors have no picture. The clients wait since before the window, and send no more.
+     */
+    @Test
+    @Tag("slow")
+    void an_outage_is_led_to_by_who_waited_in_it() throws Exception {
+        String run = runWhole(REAL, 1, """
+                scenario: a closed load
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, model: closed, clients: 2, rate: 10/s, timeout: 20s } }
+                timeline:
+                  - { at: 1050ms, pause: n1, for: 2s }
+                  - { at: 2s, id: slow, slow_disk: { node: n1, sync: 2ms }, for: 2s }
+                horizon: 5s
+                expect:
+                  overall: { kv.errors: at least 1 }
+                  during slow: { kv.unavailable: < 500ms }
+                """);
+
+        assertThat(picture(REAL, run))
+                .contains("pause n1", "kv.unavailable")
+                .doesNotContain("kv.errors");
     }
 }

@@ -2,7 +2,6 @@ package io.biplane.report.console;
 
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.MeasureDistribution;
 import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
@@ -14,9 +13,7 @@ import io.biplane.testbed.runner.sweep.VariantStatistics.OfMeasure;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,7 +91,7 @@ public final class SweepConsole {
     /** Prints what came out. */
     public void summary(Sweep sweep, boolean isFull) {
         verdicts(sweep);
-        List<SeedRun> stopped = sweep.runs().stream().filter(SeedRun::isStopped).toList();
+        List<OfExpectation> stopped = sweep.stops();
         stopped(stopped);
         for (VariantStatistics variant : sweep.variants()) {
             String label = variant.label().isEmpty() ? "" : "   " + variant.label();
@@ -117,17 +114,13 @@ public final class SweepConsole {
     }
 
     /** Such runs have no checks, bounds or measures: they are in none of the tables below. */
-    private void stopped(List<SeedRun> runs) {
-        if (runs.isEmpty()) {
+    private void stopped(List<OfExpectation> stops) {
+        if (stops.isEmpty()) {
             return;
         }
         block("STOPPED   and not judged any further");
-        Map<FailureClass, List<Long>> byFailure = new TreeMap<>();
-        runs.forEach(run -> byFailure
-                .computeIfAbsent(run.failures().get(0), failure -> new ArrayList<>())
-                .add(run.seed()));
-        byFailure.forEach((failure, seeds) -> line("    " + options.style().sign(Outcome.BROKEN)
-                + " " + options.style().plain(failure + "   " + seeds(seeds))));
+        stops.forEach(stop -> line("    " + options.style().sign(Outcome.BROKEN) + " "
+                + options.style().plain(stop.name() + "   " + seeds(stop.broken()))));
     }
 
     /**

@@ -21,7 +21,9 @@ final class NextSteps {
      * Virtual time that is worth stepping through: some statements and what the nodes say
      * meanwhile.
      */
-    private static final double STRETCH_SECONDS = 0.1;
+    private static final long STRETCH_MILLIS = 100;
+
+    private static final long MILLISECOND_NANOS = 1_000_000;
 
     private final RunResult result;
     private final Html html;
@@ -50,23 +52,7 @@ final class NextSteps {
 
     /** What the command can do with a run that its file describes. */
     private void commandsOfTheFile(String replay) {
-        moment().ifPresent(at -> {
-            double from = at / 1e9;
-            command(
-                    "What was wrong at its worst moment, in words (in the folder of this page)",
-                    String.format(
-                            Locale.ROOT,
-                            "biplane explain . --at %.3fs",
-                            Math.ceil(at / 1e6) / 1e3)); // earlier it had not begun
-            command(
-                    "Every event from that moment on",
-                    String.format(
-                            Locale.ROOT,
-                            "%s --step --from %.3fs --until %.3fs",
-                            replay,
-                            from,
-                            from + STRETCH_SECONDS));
-        });
+        moment().ifPresent(at -> commandsOfTheMoment(replay, at));
         command("The same scenario with other luck", otherSeed());
         if (result.variants().stream()
                 .anyMatch(variant -> variant.course().faults().size() > 1)) {
@@ -74,6 +60,41 @@ final class NextSteps {
                     "Every message around another step (in the folder of this page)",
                     "biplane report . --format svg --messages STEP");
         }
+    }
+
+    private void commandsOfTheMoment(String replay, long atNanos) {
+        long endNanos = result.variants().stream()
+                .mapToLong(variant -> variant.trace().endedAtNanos())
+                .max()
+                .orElse(0);
+        long fromMillis = atNanos / MILLISECOND_NANOS;
+        // Earlier it had not begun.
+        long untilMillis = (atNanos + MILLISECOND_NANOS - 1) / MILLISECOND_NANOS;
+        if (atNanos > endNanos) {
+            command(
+                    "What has led to it, in words (in the folder of this page)",
+                    "biplane explain .");
+        } else {
+            command(
+                    "What was wrong at its worst moment, in words (in the folder of this page)",
+                    "biplane explain . --at "
+                            + seconds(Math.min(
+                                    untilMillis,
+                                    Math.round((double) endNanos / MILLISECOND_NANOS))));
+        }
+        boolean isLast = result.variants().stream()
+                .flatMap(variant -> variant.findings().checks().stream())
+                .anyMatch(check ->
+                        check.kind().endsRun() && check.atNanos().equals(OptionalLong.of(atNanos)));
+        command(
+                isLast ? "Every event that has led there" : "Every event from that moment on",
+                replay + " --step --from "
+                        + seconds(isLast ? Math.max(0, fromMillis - STRETCH_MILLIS) : fromMillis)
+                        + " --until " + seconds(fromMillis + (isLast ? 1 : STRETCH_MILLIS)));
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.3fs", millis / 1e3);
     }
 
     private void command(String words, String command) {

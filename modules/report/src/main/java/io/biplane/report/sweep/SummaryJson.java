@@ -51,6 +51,7 @@ final class SummaryJson {
         json.writeStringField("seeds", sweep.seeds());
         json.writeNumberField("seeds_finished", sweep.runs().size());
         json.writeNumberField("seeds_wanted", sweep.seedCount());
+        expectations("stops", sweep.stops());
         json.writeArrayFieldStart("variants");
         for (VariantStatistics variant : sweep.variants()) {
             variant(variant);

@@ -119,9 +119,15 @@ final class SummaryPage {
                 .append(title)
                 .append("</h3>\n<div class=\"wide\"><table><tr><th></th><th>");
         html.append("expectation</th><th>broken with</th>").append(VALUE_HEADS).append("</tr>\n");
+        List<OfExpectation> stops = sweep.stops();
+        stops.forEach(this::expectation);
         variant.checks().forEach(this::expectation);
         variant.thresholds().forEach(this::expectation);
         html.append("</table></div>\n");
+        if (!stops.isEmpty()) {
+            html.append(
+                    "<p>Runs that were stopped count in the first rows alone: the others are of those that ran to their end.</p>\n");
+        }
     }
 
     private void expectation(OfExpectation expectation) {

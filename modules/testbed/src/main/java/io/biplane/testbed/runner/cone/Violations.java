@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.cone;
 
 import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimClusters;
@@ -13,6 +14,7 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.cone.CauseLog.Change;
 import io.biplane.testbed.runner.cone.CauseLog.Ended;
+import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -95,7 +98,7 @@ public final class Violations {
                 .filter(check -> check.outcome() == Outcome.BROKEN)
                 .map(check -> ends(scenario, result, check));
         Stream<Optional<Ends>> bounds = result.findings().thresholds().stream()
-                .filter(bound -> bound.outcome() == Outcome.BROKEN)
+                .filter(bound -> bound.outcome() == Outcome.BROKEN && !isAbsence(bound))
                 .map(this::ends);
         return Stream.concat(checks, bounds)
                 .flatMap(Optional::stream)
@@ -116,7 +119,9 @@ public final class Violations {
                         result.details().history()))
                 .map(finding -> witnesses(finding, result.details().history()))
                 .orElse(List.of());
-        return witnesses.isEmpty() ? ofLease(words) : Optional.of(ends(words, witnesses));
+        return witnesses.isEmpty()
+                ? ofLease(words)
+                : Optional.of(ends(words, witnesses, check.atNanos().orElse(0)));
     }
 
     /**
@@ -172,17 +177,29 @@ public final class Violations {
         return at + 1;
     }
 
-    private static Ends ends(String words, List<Ended> operations) {
-        long until = operations.stream().mapToLong(Ended::untilNanos).max().orElse(0);
+    /**
+     * @param seenAtNanos later than the operations if a final read has shown it: what came between
+     *     may be the cause
+     */
+    private static Ends ends(String words, List<Ended> operations, long seenAtNanos) {
+        long until =
+                operations.stream().mapToLong(Ended::untilNanos).reduce(seenAtNanos, Math::max);
         return new Ends(words, words, until, operations, List.of(), new TreeSet<>());
     }
 
     // ------------------------------------------------------------------ bounds
 
+    /** Too little throughput shows in operations that wait. */
+    private static boolean isAbsence(ThresholdResult bound) {
+        return FailureClass.isTooLittle(bound)
+                && !(bound.threshold().metric() instanceof Metric.OfLoad ofLoad
+                        && ofLoad.metric() == LoadMetric.THROUGHPUT);
+    }
+
     private Optional<Ends> ends(ThresholdResult bound) {
         String words = bound.threshold().text() + ": " + bound.measured();
         if (bound.threshold().metric() instanceof Metric.OfLoad metric) {
-            return worst(metric, bound).map(worst -> ends(words, List.of(worst)));
+            return worst(metric, bound).map(worst -> ends(words, List.of(worst), 0));
         }
         if (!(bound.threshold().metric() instanceof Metric.OfEvents events)) {
             // No one event has made a step long.
@@ -203,15 +220,26 @@ public final class Violations {
     }
 
     /**
-     * The operation that was due when it was worst; of an outage the slowest that was due in it.
+     * The operation that was due when it was worst; of an outage the one that waited longest in it.
      */
     private Optional<Ended> worst(Metric.OfLoad metric, ThresholdResult bound) {
         long at = bound.atNanos().orElse(bound.fromNanos());
-        List<Ended> due = log.operations().stream()
+        List<Ended> all = log.operations().stream()
                 .filter(each -> each.operation().sample().load().equals(metric.load()))
                 .filter(each -> metric.operation()
                         .map(each.operation().sample().operation()::equals)
                         .orElse(true))
+                .toList();
+        if (metric.metric() == LoadMetric.UNAVAILABLE) {
+            // It may have been due before the window: the clients of a closed load send no other.
+            long until = at + (long) bound.value().orElse(0);
+            ToLongFunction<Ended> waited =
+                    each -> Math.min(each.untilNanos(), until) - Math.max(each.fromNanos(), at);
+            return all.stream()
+                    .filter(each -> waited.applyAsLong(each) > 0)
+                    .max(Comparator.comparingLong(waited));
+        }
+        List<Ended> due = all.stream()
                 .filter(each -> each.fromNanos() >= at && each.fromNanos() < bound.untilNanos())
                 .toList();
         Comparator<Ended> slower =

@@ -127,7 +127,7 @@ public record FailureClass(Kind kind, String name, String witness)
     }
 
     /** A cluster is to be available; of all else a least value is a wish to see something. */
-    private static boolean isTooLittle(ThresholdResult result) {
+    public static boolean isTooLittle(ThresholdResult result) {
         Bound bound = result.threshold().bound();
         double limit = bound.limit();
         boolean isAvailability = result.threshold().metric() instanceof Metric.OfLoad ofLoad

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.sweep;
 
 import io.biplane.testbed.runner.api.RunHeader;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -86,6 +87,27 @@ public record Sweep(
     /** What to type to see a seed's run in full. */
     public String replayCommand(long seed) {
         return header.command("replay", seed) + flagsOf(seed);
+    }
+
+    /**
+     * What has stopped runs, the worst first. Such runs have no checks, bounds or measures, and are
+     * in no {@link #variants variant}.
+     */
+    public List<VariantStatistics.OfExpectation> stops() {
+        Map<FailureClass, List<Long>> byFailure = new TreeMap<>();
+        runs.stream()
+                .filter(SeedRun::isStopped)
+                .forEach(run -> byFailure
+                        .computeIfAbsent(run.failures().get(0), failure -> new ArrayList<>())
+                        .add(run.seed()));
+        return byFailure.entrySet().stream()
+                .map(stop -> new VariantStatistics.OfExpectation(
+                        stop.getKey().toString(),
+                        runs.size(),
+                        stop.getValue(),
+                        List.of(),
+                        Optional.empty()))
+                .toList();
     }
 
     /** One entry a variant, in file order. */
