@@ -146,17 +146,17 @@ record SeedInvocation(
             return "\nThis is not what @ExpectedToFail expects: it does not say '"
                     + String.join("' or '", unsaid.get().saying()) + "' of all that is broken.\n";
         }
-        if (plan.knownBug().isPresent() && failed.hasMistake()) {
-            return "\nThis is not what @ExpectedToFail expects. Mend the test.\n";
+        if (plan.knownBug().filter(bug -> !failed.shows(bug)).isEmpty()) {
+            return "";
         }
-        return plan.knownBug()
-                .flatMap(failed::unexpected)
-                .map(thrown -> "\nThis is not what @ExpectedToFail expects. Mend the test"
-                        + (thrown instanceof AssertionError
-                                ? ".\n"
-                                : "; if it is the bug, say throwing = "
-                                        + thrown.getClass().getSimpleName() + ".class\n"))
-                .orElse("");
+        return "\nThis is not what @ExpectedToFail expects. Mend the test"
+                + plan.knownBug()
+                        .flatMap(failed::unexpected)
+                        .filter(thrown ->
+                                !failed.hasMistake() && !(thrown instanceof AssertionError))
+                        .map(thrown -> "; if it is the bug, say throwing = "
+                                + thrown.getClass().getSimpleName() + ".class\n")
+                        .orElse(".\n");
     }
 
     private Run reported(Trial trial, Part part, Path folder) {

@@ -10,10 +10,13 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunRequest.Reseeding;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -64,9 +67,11 @@ record Rewritten(
      */
     private List<TimelineStep> inStep(List<TimelineStep> others, long fromNanos) {
         List<TimelineStep> steps = new ArrayList<>();
+        Map<String, List<Long>> owns = firings(scenario.timeline());
+        Map<String, List<Long>> theirs = firings(others);
         for (TimelineStep other : others) {
-            List<Long> own = firings(other.group(), scenario.timeline());
-            List<Long> its = firings(other.group(), others);
+            List<Long> own = owns.getOrDefault(other.group(), List.of());
+            List<Long> its = theirs.getOrDefault(other.group(), List.of());
             long at = at(other).orElse(-1L);
             // With the same past its firings fit as they are; what is not left to chance has that.
             if (at < fromNanos
@@ -113,13 +118,17 @@ record Rewritten(
         return firings.stream().filter(at -> at < nanos).reduce(Math::max);
     }
 
-    /** When a repeated step is due, in order; empty for another. */
-    private static List<Long> firings(String group, List<TimelineStep> timeline) {
-        return timeline.stream()
-                .filter(step -> step.group().equals(group) && !step.id().equals(group))
-                .flatMap(step -> at(step).stream())
-                .sorted()
-                .toList();
+    /** When each repeated step is due, in order, by its group. */
+    private static Map<String, List<Long>> firings(List<TimelineStep> timeline) {
+        Map<String, List<Long>> firings = new TreeMap<>();
+        for (TimelineStep step : timeline) {
+            at(step).filter(due -> !step.id().equals(step.group()))
+                    .ifPresent(
+                            due -> firings.computeIfAbsent(step.group(), group -> new ArrayList<>())
+                                    .add(due));
+        }
+        firings.values().forEach(Collections::sort);
+        return firings;
     }
 
     private boolean isTooEarly(TimelineStep other, long fromNanos) {

@@ -79,8 +79,8 @@ public final class ClusterSystem {
     }
 
     /**
-     * Waits for a system's end, which may never come: Artery waits without a limit for its streams,
-     * and one was seen not to end beside a peer that was killed and one that stood still.
+     * Waits for a system's end, which may never come: one was seen not to end beside a peer that
+     * was killed and one that stood still.
      *
      * @return whether it has ended; not if the thread was interrupted, which it stays
      */

@@ -12,14 +12,22 @@ import io.biplane.clustered.message.ToCoordinator;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.clustered.worker.SwarmWorker;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A coordinator and a worker that does as the test says, over sockets. */
 class CoordinatorTest {
@@ -83,6 +91,31 @@ class CoordinatorTest {
             worker.terminate();
             worker.getWhenTerminated().toCompletableFuture().join();
             coordinator.close();
+        }
+    }
+
+    /** An actor that is stuck keeps its system from ending, as was seen of Akka's own. */
+    @Test
+    @Tag("slow")
+    @Timeout(120)
+    void a_worker_goes_on_beside_a_system_that_does_not_end(@TempDir Path spool) throws Exception {
+        AtomicBoolean isStuck = new AtomicBoolean();
+        Semaphore released = new Semaphore(0);
+        SwarmCoordinator.Work work = new SwarmCoordinator.Work(
+                "build", ORDER, JOBS::get, new Leases(JOBS.size(), Set.of()));
+        try (SwarmCoordinator coordinator = SwarmCoordinator.start(ANY, work, new Kept())) {
+            SwarmWorker worker = new SwarmWorker(
+                    new SwarmWorker.Settings(coordinator.address(), ANY, "build", 1, spool),
+                    (order, job, isOver) -> Optional.empty(),
+                    news -> {
+                        isStuck.set(true);
+                        released.acquireUninterruptibly();
+                    });
+            try {
+                assertThat(worker.run(isStuck::get)).isEqualTo(SwarmWorker.Ending.INTERRUPTED);
+            } finally {
+                released.release();
+            }
         }
     }
 

@@ -437,11 +437,9 @@ final class VariantOutcome {
         List<String> silent = world.clustersWithoutSettings();
         return silent.isEmpty()
                 ? found
-                : new Finding(
-                        Outcome.UNKNOWN,
+                : Finding.unknown(
                         found.detail() + "; whether every change has arrived is not known: "
-                                + String.join(", ", silent) + " did not answer at the end",
-                        OptionalLong.empty());
+                                + String.join(", ", silent) + " did not answer at the end");
     }
 
     private Finding versionOrder(World world) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Safety checks over one load's history that need no search. */
+/** Safety checks of the kv and the bank load: what their reads and final states have to show. */
 public final class HistoryChecks {
     private HistoryChecks() {}
 
@@ -243,7 +243,13 @@ public final class HistoryChecks {
         if (explained == Outcome.HELD) {
             return acknowledged == 0
                     ? Finding.unknown("no transfer was acknowledged")
-                    : Finding.held(acknowledged + " acknowledged transfers in the final balances");
+                    : Finding.held(acknowledged + " acknowledged transfers in the final balances"
+                            // The more there are, the likelier it is that some of them explain a
+                            // loss.
+                            + (doubtful.isEmpty()
+                                    ? ""
+                                    : ", and some or none of " + doubtful.size()
+                                            + " of unknown outcome"));
         }
         for (int account = 0; account < missing.length; account++) {
             if (missing[account] != 0) {

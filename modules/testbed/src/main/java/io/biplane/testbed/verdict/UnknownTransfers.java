@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * That is a subset sum; a choice is given up as soon as what is left cannot bring an account there.
  */
 final class UnknownTransfers {
-    /** Choices that are tried. Our choice: some hundredths of a second, and all of 20 transfers. */
+    /** Choices that are tried. Our choice: enough for all of 20 transfers. */
     private static final int STEPS_MAX = 1 << 22;
 
     /** The search is recursive. Our choice: what a small stack holds. */

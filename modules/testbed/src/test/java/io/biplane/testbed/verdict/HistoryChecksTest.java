@@ -246,7 +246,8 @@ class HistoryChecksTest {
                     List.of(List.of(0L, 100 - moved), List.of(1L, 100 + moved)));
             transfer(Type.OK, 0, 1, 1);
             assertThat(HistoryChecks.noLostTransfers(events, 2, 100).detail())
-                    .isEqualTo("1 acknowledged transfers in the final balances");
+                    .isEqualTo(
+                            "1 acknowledged transfers in the final balances, and some or none of 1 of unknown outcome");
         }
     }
 

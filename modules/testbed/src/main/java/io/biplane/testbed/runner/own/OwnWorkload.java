@@ -48,8 +48,9 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
     }
 
     /**
-     * As a history's file gives it back: a checker has to find the same in both. Nothing is
-     * converted: a checker that looks for the former type would find nothing, and hold.
+     * As a history's file gives it back: a checker has to find the same in both. Maps are sorted by
+     * their keys. Other types are refused: a checker that looks for the former type would find
+     * nothing, and hold.
      */
     private Object recorded(String f, Object value) {
         if (value instanceof List<?> list) {
