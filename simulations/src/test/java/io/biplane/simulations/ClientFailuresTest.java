@@ -58,5 +58,6 @@ class ClientFailuresTest {
         chaos.inject("hostile_client: { node: any_node, virtual_cluster: main, against: system }");
         clock.run("1s");
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
     }
 }

@@ -25,6 +25,7 @@ class ClocksTest {
         assertThat(aheadOfTheRun(sql, clock).minus(before)).isGreaterThan(Duration.ofMillis(100));
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(2));
     }
 
     /** By the first node's clock, which counts microseconds. */

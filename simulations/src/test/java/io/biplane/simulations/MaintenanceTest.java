@@ -11,6 +11,7 @@ import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.VirtualCluster;
 
+import java.time.Duration;
 import java.util.List;
 
 /** What operators do on purpose: clients should feel little of it. */
@@ -26,6 +27,7 @@ class MaintenanceTest {
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
         assertThat(cluster.node("leaseholder(main.kv)").name()).isNotEqualTo(holder);
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(2));
     }
 
     @BiplaneTest(seeds = 2)
@@ -41,6 +43,7 @@ class MaintenanceTest {
         }
         assertThat(cluster.count("node.booted")).isEqualTo(NODES.size());
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(2));
     }
 
     @BiplaneTest(seeds = 2)

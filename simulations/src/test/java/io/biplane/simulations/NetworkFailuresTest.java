@@ -60,6 +60,7 @@ class NetworkFailuresTest {
         chaos.inject("slow_network: { from: n1, to: others, loss: 20% }");
         clock.run("10s");
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(8));
         Expect.sometimes(load.slowest().toMillis() > 100, "an answer was late");
     }
 

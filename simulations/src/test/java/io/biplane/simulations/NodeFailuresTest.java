@@ -116,6 +116,7 @@ class NodeFailuresTest {
         clock.run("4s");
         assertThat(load.since(slowed).p99()).isGreaterThan(calm.multipliedBy(2));
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(2));
     }
 
     @BiplaneTest(seeds = 1)
@@ -126,6 +127,7 @@ class NodeFailuresTest {
         clock.run("2s");
         assertThat(load.slowest()).isGreaterThan(Duration.ofMillis(900));
         assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(1500));
         assertThat(cluster.node("leaseholder(main.kv)").name()).isEqualTo(holder);
     }
 

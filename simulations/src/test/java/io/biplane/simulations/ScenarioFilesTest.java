@@ -21,6 +21,7 @@ class ScenarioFilesTest {
         assertThat(east.nodes()).allMatch(node -> node.isLive());
         assertThat(east.load("reports").errors()).isPositive();
         assertThat(east.load("orders").errors()).isZero();
+        assertThat(east.load("orders").slowest()).isLessThan(Duration.ofSeconds(1));
     }
 
     @BiplaneTest(seeds = 2)

@@ -21,6 +21,9 @@ class SwitchFailureTest {
         clock.run("30s");
         Expect.sometimes(cluster.count("kv.proxy") > 0, "a request went by way of the third");
         assertThat(load.since(before).unavailable()).isLessThan(Duration.ofSeconds(12));
-        assertThat(load.since(before.plusSeconds(15)).errors()).isZero();
+        Load later = load.since(before.plusSeconds(15));
+        assertThat(later.errors()).isZero();
+        assertThat(later.slowest())
+                .isLessThan(Duration.ofSeconds(1)); // who still waits is no error yet
     }
 }

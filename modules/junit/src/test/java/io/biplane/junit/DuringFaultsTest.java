@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.History;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -54,20 +55,15 @@ class DuringFaultsTest {
         assertThatThrownBy(() ->
                         sql.transaction("INSERT INTO t VALUES (3)", "INSERT INTO t VALUES (1)"))
                 .hasMessageContaining("23505");
-        assertThatThrownBy(() -> sql.transaction("INSERT INTO t VALUES (3)", " commit"))
-                .hasMessageContaining("commits by itself");
         assertThat(sql.query("SELECT k FROM t ORDER BY k"))
                 .containsExactly(List.of(1L), List.of(2L));
     }
 
     @BiplaneTest(seeds = 1)
-    void a_setting_of_the_cluster_can_be_changed_and_one_of_a_session_cannot(Cluster cluster) {
+    void a_setting_of_the_cluster_can_be_changed(Cluster cluster) {
         Sql sql = cluster.virtualCluster("system").sql();
         sql.execute("SET CLUSTER SETTING server.time_until_store_dead = '2m'");
         sql.execute("RESET CLUSTER SETTING server.time_until_store_dead");
-
-        assertThatThrownBy(() -> sql.execute("SET application_name = 'shop'"))
-                .hasMessageContaining("would do nothing");
     }
 
     @BiplaneTest(seeds = 1)
@@ -114,6 +110,8 @@ class DuringFaultsTest {
             Cluster cluster, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();
         system.execute("CREATE VIRTUAL CLUSTER later");
+        assertThatThrownBy(cluster.virtualCluster("later")::version)
+                .hasMessageContaining("start its service");
         system.execute("ALTER VIRTUAL CLUSTER later START SERVICE SHARED");
         clock.run("2s");
 
@@ -154,5 +152,13 @@ class DuringFaultsTest {
         stopped.heal();
 
         clock.await(() -> cluster.node("n2").isReady()).within("20s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_history_that_was_taken_stays_as_it_was(History history, SimClock clock) {
+        List<?> before = history.events();
+        clock.run("200ms");
+
+        assertThat(history.events()).hasSizeGreaterThan(before.size());
     }
 }

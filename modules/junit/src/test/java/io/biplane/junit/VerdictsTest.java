@@ -2,6 +2,7 @@ package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -240,6 +241,41 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void answered_too_late(Sql sql, Chaos chaos, SimClock clock) {
+            chaos.inject("pause: all_nodes, for: 500ms");
+            clock.await(() -> !sql.query("SELECT 1").isEmpty()).within("100ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void mistyped_and_caught(Sql sql) {
+            assertThrows(AssertionError.class, () -> sql.execute("INSERT INTO kv VALUE (1)"));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void committed_within(Sql sql, SimClock clock) {
+            clock.run("1ms");
+            assertThrows(
+                    AssertionError.class, () -> sql.transaction("SELECT 1", " /* now */ commit"));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void set_for_nothing(Sql sql) {
+            assertThrows(AssertionError.class, () -> sql.execute("SET application_name = 'shop'"));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void times_of_the_future(Load load, SimClock clock) {
+            clock.run("100ms");
+            assertThat(load.errors()).isZero();
+            assertThat(load.since(clock.now().plusSeconds(1)).errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        void one_for_all(Cluster cluster) {
+            cluster.node("all_nodes");
+        }
+
+        @BiplaneTest(seeds = 1)
         void needs_its_fault(Cluster cluster, Chaos chaos) {
             chaos.kill("n1");
             assertThat(cluster.node("n1").isRunning()).isTrue();
@@ -260,6 +296,12 @@ class VerdictsTest {
             never_answered        | there was an answer to judge step ask by
             fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
             times_of_nothing      | an operation of kv was due in the time that the test asks about
+            times_of_the_future   | that the test asks about at VerdictsTest.java:
+            answered_too_late     | , not within 100ms
+            mistyped_and_caught   | 42601
+            committed_within      | commits by itself
+            set_for_nothing       | would do nothing
+            one_for_all           | all_nodes is n1, n2, n3 now
             lost_for_refused      | is not refused, and may have been carried out
             begun_for_nothing     | 'BEGIN' would do nothing
             not_awaited           | alone waits for nothing

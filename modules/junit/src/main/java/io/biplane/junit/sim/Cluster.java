@@ -13,7 +13,7 @@ public interface Cluster {
      * One node, by name or by role: {@code n2}, {@code leaseholder(main.kv)},
      * {@code leader(system.liveness)}, {@code any_node}.
      *
-     * @throws AssertionError when nobody has that role now
+     * @throws AssertionError when nobody has that role now, or several have
      */
     NodeStatus node(String node);
 

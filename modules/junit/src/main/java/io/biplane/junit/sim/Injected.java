@@ -17,7 +17,7 @@ public final class Injected {
             new MainVirtualCluster(),
             new MainSql(),
             new RunChaos(),
-            new RunLoad(Optional.empty(), 0),
+            new RunLoad(Optional.empty()),
             (History) Injected::history);
 
     /** Name of the random stream that is a test's own. */
@@ -37,7 +37,7 @@ public final class Injected {
     private static List<HistoryEvent> history() {
         RunningTest test = RunningTest.here();
         test.trace().looksAtClients();
-        return test.run().loads().history().events();
+        return List.copyOf(test.run().loads().history().events());
     }
 
     /** Whether a parameter may have that type. */

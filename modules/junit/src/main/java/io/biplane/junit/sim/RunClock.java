@@ -27,11 +27,17 @@ final class RunClock implements SimClock {
             finish.run();
             RunningTest test = RunningTest.here();
             Duration from = now();
-            if (!test.runUntil(condition, RunningTest.nanos(duration), LOOK_NANOS)) {
+            Duration limit = Duration.ofNanos(RunningTest.nanos(duration));
+            if (!test.runUntil(condition, limit.toNanos(), LOOK_NANOS)) {
                 throw new AssertionError("what was awaited from "
                         + seconds(from)
                         + " on had not come by "
                         + seconds(now()));
+            }
+            // A condition that sends a statement lets time pass itself.
+            if (now().compareTo(from.plus(limit)) > 0) {
+                throw new AssertionError("what was awaited from " + seconds(from)
+                        + " on was seen at " + seconds(now()) + ", not within " + duration);
             }
         };
     }

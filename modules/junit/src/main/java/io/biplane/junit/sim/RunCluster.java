@@ -38,6 +38,10 @@ final class RunCluster implements Cluster {
         if (names.isEmpty()) {
             throw new AssertionError("nobody is " + node + " now");
         }
+        if (names.size() > 1) {
+            throw new TestMistake(node + " is " + String.join(", ", names)
+                    + " now, and node(…) tells of one: name it, or look at nodes()");
+        }
         return test.run().clusters().of(names.get(0)).status().stream()
                 .filter(status -> status.name().equals(names.get(0)))
                 .findFirst()
@@ -98,6 +102,6 @@ final class RunCluster implements Cluster {
 
     @Override
     public Load load(String name) {
-        return new RunLoad(Optional.of(name), 0);
+        return new RunLoad(Optional.of(name));
     }
 }

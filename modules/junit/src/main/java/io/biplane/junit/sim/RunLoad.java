@@ -1,12 +1,14 @@
 package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
+import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +19,13 @@ import java.util.stream.Collectors;
  *
  * @param name empty: the scenario's first
  * @param fromNanos what was due earlier is left out
+ * @param place where the test has said so, as words: each such stretch has to have operations
  */
-record RunLoad(Optional<String> name, long fromNanos) implements Load {
+record RunLoad(Optional<String> name, long fromNanos, String place) implements Load {
+    RunLoad(Optional<String> name) {
+        this(name, 0, "");
+    }
+
     private Samples samples() {
         RunningTest test = RunningTest.here();
         test.trace().looksAtClients();
@@ -50,7 +57,7 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
                 .claims()
                 .add(
                         "an operation of " + samples().load()
-                                + " was due in the time that the test asks about",
+                                + " was due in the time that the test asks about" + place,
                         wasAnyDue);
     }
 
@@ -110,7 +117,19 @@ record RunLoad(Optional<String> name, long fromNanos) implements Load {
             throw new TestMistake("no operation is due from " + DurationText.print(from.toNanos())
                     + " on: clients stop at " + end);
         });
-        return new RunLoad(name, from.toNanos());
+        return new RunLoad(name, from.toNanos(), caller());
+    }
+
+    private static String caller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> !isBetween(frame.getDeclaringClass()))
+                        .findFirst())
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+    }
+
+    private static boolean isBetween(Class<?> type) {
+        return type == RunLoad.class || type == Confined.class || Proxy.isProxyClass(type);
     }
 
     /**

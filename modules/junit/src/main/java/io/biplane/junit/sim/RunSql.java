@@ -31,7 +31,7 @@ record RunSql(String virtualCluster) implements Sql {
 
     /** How a statement starts that begins or ends a transaction. */
     private static final Pattern BORDER = Pattern.compile(
-            "\\s*(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\\b(?!\\s+TO\\b)",
+            "(?s)(?:\\s|--[^\\n]*|/\\*.*?\\*/)*+(BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\\b(?!\\s+TO\\b)",
             Pattern.CASE_INSENSITIVE);
 
     /** Sends something to a node. */
@@ -53,9 +53,10 @@ record RunSql(String virtualCluster) implements Sql {
     public void transaction(String... statements) {
         for (String statement : statements) {
             if (BORDER.matcher(statement).lookingAt()) {
-                throw new TestMistake(
-                        "'" + statement + "' in transaction(…), which begins and"
-                                + " commits by itself: leave it out, or call that once for each transaction");
+                throw RunningTest.mistake(
+                        new TestMistake(
+                                "'" + statement + "' in transaction(…), which begins and"
+                                        + " commits by itself: leave it out, or call that once for each transaction"));
             }
         }
         String sql = String.join("; ", statements);
@@ -81,9 +82,10 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult successOf(String sql) {
         StatementResult result = successOf(sql, run(sql));
         if (OF_A_SESSION.contains(result.commandTag())) {
-            throw new TestMistake(
-                    "'" + sql + "' would do nothing, as each call has a session of its"
-                            + " own: use transaction(…), or a Workload for one that goes on during a fault");
+            throw RunningTest.mistake(
+                    new TestMistake(
+                            "'" + sql + "' would do nothing, as each call has a session of its"
+                                    + " own: use transaction(…), or a Workload for one that goes on during a fault"));
         }
         return result;
     }
@@ -92,7 +94,7 @@ record RunSql(String virtualCluster) implements Sql {
         result.error().ifPresent(error -> {
             String text = "'" + sql + "' fails: " + error;
             throw error.code().equals(SqlState.SYNTAX_ERROR.code())
-                    ? new TestMistake(text)
+                    ? RunningTest.mistake(new TestMistake(text))
                     : new AssertionError(text);
         });
         return result;
@@ -114,7 +116,8 @@ record RunSql(String virtualCluster) implements Sql {
         AtomicReference<StatementResult> answer = new AtomicReference<>();
         request.send(node, address, answer::set);
         if (!test.runUntil(() -> answer.get() != null, endNanos - test.nowNanos(), LOOK_NANOS)) {
-            throw new AssertionError(node.name() + " has not answered within 30s: '" + sql + "'");
+            throw new AssertionError(node.name() + " has not answered within 30s: '" + sql
+                    + "'; nobody knows whether it takes effect, which it may still do");
         }
         return answer.get();
     }

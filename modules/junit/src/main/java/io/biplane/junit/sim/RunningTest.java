@@ -120,6 +120,15 @@ public final class RunningTest {
         return broken;
     }
 
+    /**
+     * A mistake that no state of the cluster can mend. It fails this thread's test whoever catches
+     * it, as one does who expects that a statement gets no answer.
+     */
+    static TestMistake mistake(TestMistake mistake) {
+        Optional.ofNullable(HERE.get()).ifPresent(test -> test.complaints.add(mistake));
+        return mistake;
+    }
+
     /** Fails the test at its end, unless what is returned has run by then. */
     Runnable unfinished(String complaint) {
         TestMistake mistake = new TestMistake(complaint);
@@ -214,7 +223,7 @@ public final class RunningTest {
         try {
             return DurationText.parse(duration);
         } catch (BadValue bad) {
-            throw new TestMistake(bad.getMessage() + ", write it like 250ms or 10s", bad);
+            throw mistake(new TestMistake(bad.getMessage() + ", write it like 250ms or 10s", bad));
         }
     }
 
@@ -230,7 +239,7 @@ public final class RunningTest {
                             .append(problem.remedy()
                                     .map(text -> " (" + text + ")")
                                     .orElse("")));
-            throw new TestMistake(all.toString(), invalid);
+            throw mistake(new TestMistake(all.toString(), invalid));
         }
     }
 

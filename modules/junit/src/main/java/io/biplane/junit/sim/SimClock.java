@@ -23,7 +23,8 @@ public interface SimClock {
          * Looks every 10 virtual milliseconds.
          *
          * @param duration {@code 5s}
-         * @throws AssertionError when it is not true by then
+         * @throws AssertionError when it is not true by then; the time of statements that the
+         *     condition sends counts
          */
         void within(String duration);
     }

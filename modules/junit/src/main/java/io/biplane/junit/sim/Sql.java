@@ -12,7 +12,8 @@ import java.util.List;
 public interface Sql {
     /**
      * The rows of a query. Values are {@code Long}, {@code String}, {@code Boolean} and what else
-     * the columns' types are; null for NULL.
+     * the columns' types are; null for NULL. Dates and times are days and microseconds since 2000,
+     * as on PostgreSQL's binary wire: cast them to {@code STRING} to read them.
      *
      * @throws AssertionError with SQLSTATE and message when it fails, or nobody answers for 30
      *     virtual seconds
@@ -36,7 +37,8 @@ public interface Sql {
     void transaction(String... statements);
 
     /**
-     * The SQLSTATE with which a statement is refused: {@code 23505}.
+     * The SQLSTATE with which a statement is refused: {@code 23505}; or its session, by a node that
+     * drains or a service that is stopped: {@code 08000}. Compare it.
      *
      * @throws AssertionError when it succeeds, or nobody knows whether it has (08006, 40003)
      */

@@ -8,6 +8,10 @@ public interface VirtualCluster {
     /** A session of its {@code root}. */
     Sql sql();
 
-    /** The version that is active in it: {@code 24.1}. */
+    /**
+     * The version that is active in it: {@code 24.1}.
+     *
+     * @throws AssertionError for one that a statement has made, until its service has run
+     */
     String version();
 }
