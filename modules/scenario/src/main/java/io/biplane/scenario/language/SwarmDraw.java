@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one seed of a swarm changes in a file: it leaves steps out, narrows how often the others
@@ -262,9 +263,20 @@ final class SwarmDraw {
             boolean isWanted = random.chance(0.5);
             String value = knob.values().get(random.nextInt(knob.values().size()));
             if (isWanted && !isWritten(KeyPath.parse(knob.path()))) {
-                set(knob.path(), scalar(value));
+                set(knob.path(), scalar(value.equals(BuggifyPoints.DRAWN) ? points() : value));
             }
         }
+    }
+
+    /**
+     * Written out: left to the run's own seed, they would not be those of the run that it learns
+     * from.
+     */
+    private String points() {
+        return BuggifyPoints.drawn(word -> {
+            String name = ScenarioKeys.BUGGIFY.name() + "." + word;
+            return drawer(name, shared()).random(name);
+        });
     }
 
     /**
@@ -276,7 +288,9 @@ final class SwarmDraw {
             return true;
         }
         return last.equals("version")
-                ? names(file, "version") || names(file, "settings")
+                ? Stream.of("version", "settings")
+                        .anyMatch(key -> names(file, key)
+                                || compared.stream().anyMatch(one -> one.keys().contains(key)))
                 : stands(file, path.keys());
     }
 
@@ -320,11 +334,15 @@ final class SwarmDraw {
     }
 
     private static SimRandom random(String name, List<Long> seeds) {
+        return drawer(name, seeds).random("swarm." + name);
+    }
+
+    private static ReadContext drawer(String name, List<Long> seeds) {
         int last = seeds.size() - 1;
         while (last > 0 && !draws(seeds.get(last), name)) {
             last--;
         }
-        return new ReadContext(seeds.get(last)).random("swarm." + name);
+        return new ReadContext(seeds.get(last));
     }
 
     /** Whether a later seed draws that anew. */

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language;
 
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
@@ -7,12 +8,14 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -67,7 +70,28 @@ final class Variants {
         for (Compared compared : all) {
             variants = multiply(variants, compared);
         }
+        if (!variants.stream().allMatch(variant -> shared(variant.tree()).equals(shared(rest)))) {
+            context.report(
+                    compare.get().position(),
+                    Problem.Kind.MEANING,
+                    "what is compared moves the mark of 'from', or a step across it: variants have the same draws",
+                    "keep each step on one side of the mark, or run the file for each value with --set");
+        }
         return withFileNames(variants);
+    }
+
+    /** What says which seed draws which step: the fork, and for each step whether it is behind. */
+    private static Optional<Map.Entry<Fork, List<Boolean>>> shared(Tree file) {
+        List<Tree> steps =
+                file.at(ScenarioKeys.TIMELINE.name()).orElse(file) instanceof Tree.Sequence timeline
+                        ? timeline.items()
+                        : List.of();
+        return Forks.of(file)
+                .map(fork -> Map.entry(
+                        fork,
+                        steps.stream()
+                                .map(step -> Forks.isBehind(step, steps, fork))
+                                .toList()));
     }
 
     private static List<Compared> compared(Tree.Mapping compare, Tree file, ReadContext context) {

@@ -228,4 +228,57 @@ final class SwarmDrawTest {
             assertThat(file.swarming().scenarios(seed).get(0).steps("late")).hasSize(1);
         }
     }
+
+    @Test
+    void a_later_run_has_the_points_of_the_one_that_it_learns_from() throws Exception {
+        int withPoints = 0;
+        for (long seed = 1; seed <= 8; seed++) {
+            String own = points(file("").expanded(seed));
+            withPoints += own.contains(".") ? 1 : 0;
+            assertThat(points(ScenarioFile.parse("test.yaml", TEXT, Overrides.NONE)
+                            .swarming(List.of(seed))
+                            .expanded(600)))
+                    .isEqualTo(own);
+        }
+        assertThat(withPoints).isPositive();
+    }
+
+    private static String points(String expanded) {
+        return expanded.lines()
+                .filter(line -> line.startsWith("buggify:"))
+                .findFirst()
+                .orElse("");
+    }
+
+    @Test
+    void no_version_is_drawn_beside_a_setting_that_is_compared() throws Exception {
+        ScenarioFile file = file("""
+                compare:
+                  'clusters.e.settings."server.time_until_store_dead"': [2m, 3m]
+                """);
+        for (long seed = 1; seed <= 8; seed++) {
+            assertThat(file.scenarios(seed).get(0).clusters().get(0).version())
+                    .asString()
+                    .doesNotContain("24.1");
+        }
+    }
+
+    @Test
+    void a_resume_goes_with_its_pause() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { at: 1s, id: one, pause: n1 }
+                  - { at: 2s, id: one-on, resume: n1 }
+                  - { at: 3s, id: two, pause: n2 }
+                  - { at: 4s, id: two-on, resume: n2 }
+                """, Overrides.NONE).swarming();
+        Set<String> subsets = new TreeSet<>();
+        for (long seed = 1; seed <= 20; seed++) {
+            subsets.add(groups(file.scenarios(seed).get(0)));
+        }
+
+        assertThat(subsets).containsExactly("one one-on", "one one-on two two-on", "two two-on");
+    }
 }

@@ -8,8 +8,10 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
@@ -65,10 +67,31 @@ final class Omission {
 
     private static boolean dependsOnOther(
             TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
+        if (step.verb() instanceof Remedy.Resume resume) {
+            List<TimelineStep> pauses = pauses(resume, timeline);
+            if (!pauses.isEmpty() && pauses.stream().noneMatch(kept::contains)) {
+                return true;
+            }
+        }
         List<String> needed = needs(step);
         return timeline.stream()
                 .filter(other -> needed.contains(other.id()) || needed.contains(other.group()))
                 .anyMatch(other -> !kept.contains(other));
+    }
+
+    /** Those that it may end: all but those that name other nodes. */
+    private static List<TimelineStep> pauses(Remedy.Resume resume, List<TimelineStep> timeline) {
+        return timeline.stream()
+                .filter(step -> step.verb() instanceof MachineFault.Pause pause
+                        && pause.nodes().stream()
+                                .anyMatch(paused -> resume.nodes().stream()
+                                        .anyMatch(resumed -> mayBeSame(paused, resumed))))
+                .toList();
+    }
+
+    private static boolean mayBeSame(Target one, Target other) {
+        return !(one instanceof Target.Named first && other instanceof Target.Named second)
+                || first.node().equals(second.node());
     }
 
     List<TimelineStep> timeline() {

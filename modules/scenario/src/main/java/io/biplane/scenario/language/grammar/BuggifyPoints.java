@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -92,14 +93,21 @@ public final class BuggifyPoints implements Shape<Set<BuggifyPoint>> {
         if (!(tree instanceof Tree.Scalar scalar) || !List.of(DRAWN, ALL).contains(scalar.text())) {
             return tree;
         }
-        EnumSet<BuggifyPoint> drawn = EnumSet.noneOf(BuggifyPoint.class);
-        for (BuggifyPoint point : BuggifyPoint.values()) {
-            SimRandom random = context.random(path + "." + point.word());
-            if (scalar.text().equals(ALL) || random.chance(Buggify.ACTIVE_SHARE)) {
-                drawn.add(point);
-            }
-        }
-        return new Tree.Scalar(write(drawn), true, tree.position());
+        String points = scalar.text().equals(ALL)
+                ? write(EnumSet.allOf(BuggifyPoint.class))
+                : drawn(word -> context.random(path + "." + word));
+        return new Tree.Scalar(points, true, tree.position());
+    }
+
+    /**
+     * What {@code drawn} comes to, as a file writes it.
+     *
+     * @param streams gives each point's own, by its word
+     */
+    public static String drawn(Function<String, SimRandom> streams) {
+        EnumSet<BuggifyPoint> drawn = EnumSet.allOf(BuggifyPoint.class);
+        drawn.removeIf(point -> !streams.apply(point.word()).chance(Buggify.ACTIVE_SHARE));
+        return write(drawn);
     }
 
     @Override

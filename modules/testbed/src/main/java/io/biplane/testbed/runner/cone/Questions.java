@@ -68,10 +68,15 @@ public final class Questions {
 
     private Ends ofOne(Follow follow, Predicate<Ended> wanted, String otherwise)
             throws NothingToFollow {
-        Ended one = log.operations().stream()
-                .filter(wanted)
-                .findFirst()
-                .orElseThrow(() -> new NothingToFollow(otherwise));
+        List<Ended> all = log.operations().stream().filter(wanted).toList();
+        if (all.size() > 1) {
+            // Each cluster numbers its transactions for itself.
+            throw new NothingToFollow(follow.name() + " is in several clusters; follow one of "
+                    + all.stream()
+                            .map(each -> "op=" + each.operation().line() + " (" + words(each) + ")")
+                            .collect(Collectors.joining(", ")));
+        }
+        Ended one = all.stream().findFirst().orElseThrow(() -> new NothingToFollow(otherwise));
         String title = follow + ": " + words(one);
         return new Ends(title, "", one.untilNanos(), List.of(one), List.of(), new TreeSet<>());
     }
