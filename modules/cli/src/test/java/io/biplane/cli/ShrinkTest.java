@@ -197,6 +197,13 @@ class ShrinkTest {
                 timeline: [{ at: 2s, sql: { virtual_cluster: main, statement: "SELECT count(*) FROM kv", rows: ["6"] } }]
                 horizon: 3s
                 """)).contains("keys: 5", "nodes: 1").doesNotContain("only");
+        assertThat(shrunk("""
+                scenario: a setting is no table
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, sql: { statement: SHOW CLUSTER SETTING kv.rangefeed.enabled, rows: [no] } }]
+                horizon: 2s
+                """)).doesNotContain("load:");
     }
 
     /** Alone, the last step is refused by no cluster. */
@@ -291,6 +298,22 @@ class ShrinkTest {
                 timeline: [{ at: 1s, sql: { statement: "SELECT 'a\\nb\\e'", rows: ["c"] } }]
                 horizon: 2s
                 """).strip()).startsWith("scenario:");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_strict_run_is_cut_behind_its_failure() throws Exception {
+        assertThat(shrunk("""
+                scenario: a long step goes on behind the failure
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, read_percent: 0 } }
+                timeline:
+                  - { at: 500ms, kill: n3, for: 5s }
+                  - { at: 1s, id: slow, slow_disk: { node: [n1, n2], sync: 80ms }, for: 1s }
+                horizon: 20s
+                strict: true
+                expect: { during slow: { kv.p99: < 50ms } }
+                """)).contains("horizon: 2s");
     }
 
     private String shrunk(String scenario) throws Exception {

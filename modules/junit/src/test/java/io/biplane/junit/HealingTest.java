@@ -174,6 +174,7 @@ class HealingTest {
         killed.heal();
         assertThat(cluster.node("n1").isRunning()).isFalse();
         assertThat(off.isOver()).isFalse();
+        assertThat(killed.isOver()).isFalse();
 
         off.heal();
         clock.await(off::isOver).within("20s");
@@ -183,6 +184,7 @@ class HealingTest {
     @Scenario(set = "clusters.sim.spare_nodes=1")
     void a_move_is_over_when_the_node_serves_again(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault move = chaos.inject("move_node: { node: n1, to: n4 }");
+        move.heal();
 
         clock.await(move::isOver).within("30s");
 

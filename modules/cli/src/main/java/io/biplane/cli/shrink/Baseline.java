@@ -170,6 +170,10 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                 plain = Overlay.without(with(plain, choice), List.of(COMPARE, choice.path()));
             }
         }
+        if (!CheckResult.isOfStrict(failure.name())) {
+            // A step that a shorter run cuts off would be a worse failure.
+            plain = Overlay.without(plain, ScenarioKeys.STRICT.name());
+        }
         // After the choices: one of them may name steps that are gone.
         plain = Overlay.without(plain, ScenarioKeys.FAULTS.name());
         plain = Overlay.without(plain, ScenarioKeys.OMIT.name());

@@ -317,7 +317,9 @@ class PictureTest {
                 scenario: rows are deleted
                 clusters: { e: { nodes: 1, storage: heap } }
                 load: { kv: { workload: kv, clients: 1, rate: 5/s, read_percent: 0, until: 1s } }
-                timeline: [{ at: 1500ms, sql: { virtual_cluster: main, statement: DELETE FROM kv } }]
+                timeline:
+                  - { at: 1500ms, sql: { virtual_cluster: main, statement: DELETE FROM kv } }
+                  - { every: 40ms, between: [1600ms, 1960ms], sql: SELECT 1 }
                 horizon: 2s
                 expect: { always: [no_lost_writes(kv)] }
                 """);
@@ -352,5 +354,29 @@ class PictureTest {
         assertThat(picture(REAL, run))
                 .contains("pause n1", "kv.unavailable")
                 .doesNotContain("kv.errors");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_transaction_of_several_clusters_is_not_taken_for_the_first() throws Exception {
+        String run = runWhole(REAL, 0, """
+                scenario: twins
+                clusters: { e: { nodes: 1, storage: heap }, w: { nodes: 1, storage: heap } }
+                load:
+                  a: { cluster: e, workload: kv, clients: 1, rate: 20/s }
+                  b: { cluster: w, workload: kv, clients: 1, rate: 20/s }
+                horizon: 1s
+                """);
+        Session steps = session(REAL);
+        assertThat(steps.run("replay", run, "--step", "--from", "0.5s", "--until", "0.6s"))
+                .isZero();
+        Matcher sent = Pattern.compile("txn=(txn-[0-9.]+), .*/session-").matcher(steps.out());
+        assertThat(sent.find()).isTrue();
+        Session session = session(REAL);
+
+        assertThat(session.run("explain", run, "--follow", "txn=" + sent.group(1)))
+                .isEqualTo(2);
+        assertThat(session.err())
+                .contains("is in several clusters; follow one of op=", "a-1", "b-1");
     }
 }

@@ -9,9 +9,10 @@ public interface Fault {
 
     /**
      * Ends it: what it has cut is joined, what it has killed, stopped or drained starts anew,
-     * unless it has done so since. A node that has ended itself meanwhile is started by
-     * {@link Chaos#healAll}. A fault that still waits for the scenario's budget is given up. Time
-     * passes until a drain that is under way is done, ten minutes at most.
+     * unless it has done so since, or a later fault has switched it off or wiped it, which answers
+     * for it then. A node that has ended itself meanwhile is started by {@link Chaos#healAll}. A
+     * fault that still waits for the scenario's budget is given up. Time passes until a drain that
+     * is under way is done, ten minutes at most.
      *
      * @throws TestMistake for a drain that has not begun
      */

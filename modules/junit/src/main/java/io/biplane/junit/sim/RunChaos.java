@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -167,7 +168,8 @@ final class RunChaos implements Chaos {
             boolean hasEnded = step.verb().facts().takesFor()
                     && window(step).isPresent()
                     && !RunningTest.here().run().isInForce(step.id());
-            if (!isOver() && !hasEnded) {
+            // A move has started its node already.
+            if (!isOver() && !hasEnded && !(step.verb() instanceof ProcessVerb.MoveNode)) {
                 end("heal: " + step.id());
             }
         }
@@ -246,7 +248,7 @@ final class RunChaos implements Chaos {
         }
 
         boolean isBack() {
-            return node.isReady() || isTakenOver.getAsBoolean();
+            return node.isReady() || hasStarted && isTakenOver.getAsBoolean();
         }
 
         boolean isKept() {

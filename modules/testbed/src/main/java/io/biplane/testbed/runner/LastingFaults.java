@@ -160,12 +160,21 @@ final class LastingFaults {
         }
     }
 
-    /** Names of the machines that some fault is about. */
-    List<String> machines() {
+    /** Names of the machines that are under a fault which is felt now, and is written to end. */
+    List<String> hindered() {
+        boolean mayBeHealed = !world.scenario().budget().quiet().isEmpty()
+                || world.scenario().timeline().stream()
+                        .anyMatch(step -> step.verb() instanceof Remedy);
         return lasting.values().stream()
+                .filter(fault -> mayBeHealed || fault.firing().step().forNanos().isPresent())
+                .filter(fault -> !showsInPowerLoss(fault.firing().step().verb()))
                 .flatMap(fault -> fault.firing().sides().stream())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static boolean showsInPowerLoss(Verb verb) {
+        return verb instanceof MachineFault.TornTail || verb instanceof MachineFault.LostSync;
     }
 
     /** Whether the fault of a step is in force. */

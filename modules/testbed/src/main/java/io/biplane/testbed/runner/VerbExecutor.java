@@ -153,7 +153,7 @@ final class VerbExecutor {
     }
 
     private Set<String> underFaults() {
-        Set<String> machines = new TreeSet<>(lasting.machines());
+        Set<String> machines = new TreeSet<>(lasting.hindered());
         machines.addAll(disruptions.keptForNow());
         return machines;
     }

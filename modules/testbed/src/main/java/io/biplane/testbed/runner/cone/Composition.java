@@ -153,8 +153,9 @@ final class Composition {
     /** Those that belong to a cause in the picture, then those of its ranges, the latest first. */
     private List<Mark> changes(Set<String> ranges) {
         long from = read.cone().fromNanos();
+        long until = Math.min(ends.untilNanos(), ends.answeredAtNanos());
         List<Change> all = log.changes().stream()
-                .filter(change -> change.atNanos() >= from && change.atNanos() <= ends.untilNanos())
+                .filter(change -> change.atNanos() >= from && change.atNanos() <= until)
                 .filter(change -> read.cone().contains(change.cause())
                         || change.range().filter(ranges::contains).isPresent())
                 .toList();

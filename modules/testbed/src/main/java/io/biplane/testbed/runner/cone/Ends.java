@@ -41,4 +41,14 @@ record Ends(
         causes = List.copyOf(causes);
         ranges = new TreeSet<>(ranges);
     }
+
+    /** Whether it was seen when its operations were over, as by a final read. */
+    boolean isSeenLater() {
+        return answeredAtNanos() < untilNanos;
+    }
+
+    /** When the last of its operations was over; without any, where it ends. */
+    long answeredAtNanos() {
+        return operations.stream().mapToLong(CauseLog.Ended::untilNanos).max().orElse(untilNanos);
+    }
 }

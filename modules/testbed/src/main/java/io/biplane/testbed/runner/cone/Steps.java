@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.cone;
 
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.result.FaultWindow;
@@ -30,10 +31,23 @@ final class Steps {
         this.shown = all.stream()
                 .sorted(Comparator.comparingDouble(this::concern)
                         .reversed()
-                        .thenComparing(FaultWindow::fromNanos, Comparator.reverseOrder()))
+                        .thenComparing(likelier()))
                 .limit(STEPS_MAX)
                 .toList();
         this.leftOut = all.size() - shown.size();
+    }
+
+    /**
+     * The later, the nearer to the violation. But what a final read misses may have been lost at
+     * any time since it was written: by a fault or a statement rather than another step.
+     */
+    private Comparator<FaultWindow> likelier() {
+        Comparator<FaultWindow> earlier = Comparator.comparingLong(FaultWindow::fromNanos);
+        return read.cone().ends().isSeenLater()
+                ? Comparator.comparing((FaultWindow step) -> !step.action().isFault()
+                                && !step.action().verb().equals(AdminVerb.Sql.FACTS.word()))
+                        .thenComparing(earlier)
+                : earlier.reversed();
     }
 
     /** What went wrong at a moment stays so. */

@@ -8,7 +8,7 @@ import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.runner.api.CheckResult;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * What the demand of a step rests on. Without it the demand fails on any cluster, mended or not, so
@@ -59,11 +59,14 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
         return step.verb().facts().course() == VerbFacts.Course.STATEMENT;
     }
 
-    /** A load's table has its name; those of one's own workload have any. */
+    /**
+     * A load's table has its name, with which those of settings may begin; those of one's own
+     * workload have any.
+     */
     private static boolean mayRead(String statement, LoadSpec load) {
         return load.workload() instanceof WorkloadSpec.Own
-                || statement
-                        .toLowerCase(Locale.ROOT)
-                        .contains(load.name().toLowerCase(Locale.ROOT));
+                || Pattern.compile("(?i)\\b" + Pattern.quote(load.name()) + "\\b(?!\\.)")
+                        .matcher(statement)
+                        .find();
     }
 }

@@ -59,6 +59,11 @@ public record Starts(
         Set<String> faulty = underFaults.get();
         List<SimNode> members = Availability.members(clusters.of(node.name()));
         long hit = members.stream().filter(one -> faulty.contains(one.name())).count();
-        return node.isRunning() && (faulty.contains(node.name()) || 2 * hit >= members.size());
+        long gone = members.stream()
+                .filter(one -> !one.isRunning() && !faulty.contains(one.name()))
+                .count();
+        // Those that are down for good may leave no majority by themselves: then no wait helps.
+        boolean lacksMajority = 2 * gone < members.size() && 2 * (gone + hit) >= members.size();
+        return node.isRunning() && (faulty.contains(node.name()) || lacksMajority);
     }
 }
