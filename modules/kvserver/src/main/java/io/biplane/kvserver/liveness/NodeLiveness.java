@@ -378,6 +378,10 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         if (reply instanceof BatchReply.Ok ok) {
             adopt(((KvResponse.Rows) ok.responses().get(0))
                     .rows().stream().map(row -> read(row.value())).toList());
+        } else {
+            // Nobody else tells of a node that stays dead: the next heartbeat is followed by
+            // another look.
+            hasLookedAround = false;
         }
     }
 

@@ -115,7 +115,7 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         this.graceUntil = setup.clock().peek().plusNanos(setup.timings().supportNanos());
         this.core = SupportRecord.read(setup.services().disk().records()).restarted();
         this.askedBefore = core.askedUntil();
-        setup.view().set(core.view());
+        show(core.view().given());
         save();
         scheduleCheck();
         long periodNanos = setup.timings().supportHeartbeatNanos();
@@ -193,9 +193,17 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         if (core.epoch() != epochBefore) {
             save();
         }
-        SupportView shown = setup.view().current();
-        setup.view().set(new SupportView(shown.given(), core.view().received()));
+        show(setup.view().current().given());
         return this;
+    }
+
+    /** @param given as far as it is durable */
+    private void show(Promises given) {
+        // After any other restart the wait is over by the end of the grace.
+        Timestamp muchLater = graceUntil.plusNanos(setup.timings().supportNanos());
+        boolean isHeldBack =
+                askedBefore.isAfter(muchLater) && core.askedUntil().equals(askedBefore);
+        setup.view().set(new SupportView(given, core.view().received(), isHeldBack));
     }
 
     private void save() {
@@ -222,7 +230,7 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         boolean asks = covered.askedUntil().isAfter(durable.askedUntil().max(askedBefore));
         durable = covered;
         SupportView given = covered.view();
-        setup.view().set(new SupportView(given.given(), core.view().received()));
+        show(given.given());
         if (asks) {
             ask();
         }

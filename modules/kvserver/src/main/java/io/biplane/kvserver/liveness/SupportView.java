@@ -10,10 +10,17 @@ import java.util.Optional;
  *
  * @param given what this store promised each peer
  * @param received what each peer promised this store, as far as it has heard
+ * @param isHeldBack whether this store asks nobody for a long time, since a process before has
+ *     asked by a clock that was ahead
  */
-public record SupportView(Promises given, Promises received) {
+public record SupportView(Promises given, Promises received, boolean isHeldBack) {
     /** No promises. */
     public static final SupportView EMPTY = new SupportView(Promises.NONE, Promises.NONE);
+
+    /** Of a store that asks for support. */
+    public SupportView(Promises given, Promises received) {
+        this(given, received, false);
+    }
 
     /**
      * A promise.

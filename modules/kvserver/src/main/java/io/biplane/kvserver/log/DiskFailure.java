@@ -2,6 +2,7 @@ package io.biplane.kvserver.log;
 
 import io.biplane.kernel.host.Disk;
 import io.biplane.raft.LostLogException;
+import io.biplane.storage.engine.StoreFullException;
 
 import java.util.Optional;
 
@@ -28,7 +29,9 @@ public final class DiskFailure extends RuntimeException {
         boolean isOfDisk = false;
         String reason = "";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            isOfDisk |= cause instanceof DiskFailure || cause instanceof LostLogException;
+            isOfDisk |= cause instanceof DiskFailure
+                    || cause instanceof LostLogException
+                    || cause instanceof StoreFullException;
             reason = cause.getMessage() == null ? reason : cause.getMessage();
         }
         return isOfDisk ? Optional.of(reason) : Optional.empty();

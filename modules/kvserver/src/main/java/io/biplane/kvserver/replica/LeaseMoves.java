@@ -282,7 +282,8 @@ final class LeaseMoves {
     /** A node that drains may be gone at any moment, and says that it has nothing left. */
     private Optional<String> leaseObstacle(NodeId to) {
         return obstacle(to)
-                .or(() -> context.isDraining(to) ? Optional.of(to + " drains") : Optional.empty());
+                .or(() -> context.isDraining(to) ? Optional.of(to + " drains") : Optional.empty())
+                .or(() -> context.isLive(to) ? Optional.empty() : Optional.of(to + " is not live"));
     }
 
     /**

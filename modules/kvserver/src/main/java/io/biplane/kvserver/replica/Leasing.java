@@ -203,12 +203,19 @@ final class Leasing {
         return context.node().settings().config();
     }
 
-    /** The kind of lease this range should have at the active version. */
+    /**
+     * The kind of lease this range should have at the active version. A store that may not ask for
+     * support has to do without (docs/decisions/0371).
+     */
     LeaseKind wanted() {
-        return LeaseCore.kindFor(
+        LeaseKind kind = LeaseCore.kindFor(
                 group.state().orElseThrow().descriptor(),
                 context.node().views().version().current(),
                 context.node().views().settings());
+        return kind == LeaseKind.LEADER
+                        && context.node().views().support().current().isHeldBack()
+                ? LeaseKind.EXPIRATION
+                : kind;
     }
 
     private RaftStanding standing(boolean isWatched, Timestamp now) {

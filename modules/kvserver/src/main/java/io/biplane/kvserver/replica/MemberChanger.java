@@ -223,8 +223,8 @@ final class MemberChanger {
     }
 
     /**
-     * A member that will be a voter, holds the log and does not drain gets the lease; asked again
-     * at each look.
+     * A member that will be a voter, holds the log, is live and does not drain gets the lease;
+     * asked again at each look.
      */
     private void makeWay(RangeDescriptor next) {
         next.replicas().stream()
@@ -233,7 +233,7 @@ final class MemberChanger {
                         .status()
                         .isCaughtUp(ReplicaId.of(replica.replicaId()), LeaseMoves.LAG_ALLOWED))
                 .map(ReplicaDescriptor::node)
-                .filter(node -> !context.isDraining(node))
+                .filter(node -> context.isLive(node) && !context.isDraining(node))
                 .findFirst()
                 .ifPresent(host::handOverLease);
     }

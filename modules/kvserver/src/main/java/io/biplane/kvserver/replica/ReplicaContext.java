@@ -58,6 +58,14 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
         return node().views().liveness().current().isDraining(other);
     }
 
+    /** As far as this node has heard. */
+    boolean isLive(NodeId other) {
+        return node().views()
+                .liveness()
+                .current()
+                .isLive(other, node().views().clock().peek());
+    }
+
     /** Whether a node's liveness record is known, and ran out so long ago or longer. */
     boolean hasExpired(NodeId other, long agoNanos) {
         Timestamp now = node().views().clock().peek();

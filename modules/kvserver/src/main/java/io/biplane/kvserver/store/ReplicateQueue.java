@@ -13,9 +13,11 @@ import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaStatus;
 import io.biplane.settings.kv.KvConfig;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -38,6 +40,9 @@ final class ReplicateQueue implements StoreQueue {
     private final Replicas replicas;
     /** Ranges whose change came to nothing, and when they are tried again. */
     private final TreeMap<RangeId, Long> pausedUntilNanos = new TreeMap<>();
+
+    /** Ranges whose turn has run out, in that order: they come behind all others. */
+    private final Set<RangeId> overdue = new LinkedHashSet<>();
 
     /** The one range whose replicas are being changed; the next waits for its end. */
     private Optional<Order> underWay = Optional.empty();
@@ -75,6 +80,7 @@ final class ReplicateQueue implements StoreQueue {
      * once.
      */
     void onEnded(RangeId range, boolean isDone, long nowNanos) {
+        overdue.remove(range);
         if (underWay.map(Order::range).equals(Optional.of(range))) {
             if (!isDone) {
                 pausedUntilNanos.put(range, nowNanos + config().replication().queueIntervalNanos());
@@ -121,18 +127,26 @@ final class ReplicateQueue implements StoreQueue {
         if (underWay.filter(order -> nowNanos - order.sinceNanos() < TURN_NANOS).isPresent()) {
             return;
         }
+        underWay.map(Order::range).ifPresent(range -> {
+            overdue.remove(range);
+            overdue.add(range);
+        });
+        overdue.retainAll(replicas.byRange().keySet());
+        List<RangeId> inTurn = new ArrayList<>(replicas.byRange().keySet());
+        inTurn.removeAll(overdue);
+        inTurn.addAll(overdue);
         LivenessView liveness = setup.views().liveness().current();
-        for (Map.Entry<RangeId, Hosted> entry : replicas.byRange().entrySet()) {
-            Hosted hosted = entry.getValue();
+        for (RangeId range : inTurn) {
+            Hosted hosted = replicas.byRange().get(range);
             if (!hosted.holdsLease()
                     || !hosted.isLeader()
                     || hosted.descriptor().isEmpty()
-                    || pausedUntilNanos.containsKey(entry.getKey())) {
+                    || pausedUntilNanos.containsKey(range)) {
                 continue;
             }
             Optional<Replica.ChangeReplicas> repair = repair(hosted.descriptor().get(), liveness);
             if (repair.isPresent()) {
-                underWay = Optional.of(new Order(entry.getKey(), nowNanos));
+                underWay = Optional.of(new Order(range, nowNanos));
                 hosted.ref().tell(repair.get());
                 return;
             }
@@ -146,7 +160,9 @@ final class ReplicateQueue implements StoreQueue {
         }
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             NodeState state = state(liveness, replica.node());
-            if (state == NodeState.DEAD || state == NodeState.DECOMMISSIONING) {
+            if (state == NodeState.DEAD
+                    || state == NodeState.DECOMMISSIONING
+                    || state == NodeState.DECOMMISSIONED) {
                 Optional<NodeId> target =
                         target(descriptor, replica.node(), liveness, replicas.replicaCounts());
                 if (target.isPresent() || isSpared(descriptor, replica.node(), liveness)) {
