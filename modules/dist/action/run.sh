@@ -46,6 +46,7 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     done
 fi
 
+files=$(printf '%s\n' "$@" | sed 's|^\./||' | sort -u | wc -l)
 floors=--gate
 case $MODE in
     gate)
@@ -65,7 +66,6 @@ case $MODE in
         seeds=$first..$((first + size - 1))
         # The end of the budget is how a night ends, so it has floors and is no gate.
         count=$(printf '%s\n' "$known" | tr , '\n' | awk -v first="$first" -v size="$size" 'NF && ($1 < first || $1 >= first + size)' | wc -l)
-        files=$(printf '%s\n' "$@" | sed 's|^\./||' | sort -u | wc -l)
         floors=--floor=runs=$(((SEEDS_MIN + count) * files))
         # The command begins with what its corpus names for a file; the night may end before the rest.
         for seed in $(printf '%s' "$known" | tr , ' '); do
@@ -112,10 +112,12 @@ code=$(cat "$code")
 
 # A night's floor counts runs, so others would stand in for a seed that hangs; for one of the corpus none may.
 if [ "$code" = 0 ] && [ -f "$store/latest/seeds.tsv" ]; then
-    awk -F '\t' -v known=",$known," '$3 == "ran_out" {
+    awk -F '\t' -v known=",$known," -v files="$files" '{ rows[$2]++ } $3 == "ran_out" {
         is_known = index(known, "," $2 ","); lacks += is_known
         if (is_known || ++told <= 5) print (is_known ? "::error::" : "::warning::") "seed " $2 " of " $1 " ran out: it hangs, or a check is undecided" }
-        END { exit lacks > 0 }' "$store/latest/seeds.tsv" || code=3
+        END { for (i = 2; i < split(known, seeds, ","); i++) if (seeds[i] != "" && rows[seeds[i]] < files + 0) {
+                lacks++; print "::error::seed " seeds[i] " of the corpus was not over when the budget ended: it hangs, or the budget is too short" }
+            exit lacks > 0 }' "$store/latest/seeds.tsv" || code=3
 fi
 
 case $code in

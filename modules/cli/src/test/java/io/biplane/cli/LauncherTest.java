@@ -155,6 +155,14 @@ class LauncherTest {
                 .noneMatch(other -> other.startsWith("-Xmx"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void when_aVariableOfJavaLimitsTheHeap_then_theLauncherSaysNothingOfIt(String variable)
+            throws Exception {
+        assertThat(launch(Map.of(variable, "-Xmx512m"), "swarm", "x.yaml"))
+                .noneMatch(option -> option.startsWith("-Xm"));
+    }
+
     @Test
     void when_anEarlierVersionHasLeftItsJar_then_theNewestRuns() throws Exception {
         List<String> before = launch(Map.of(), "list");

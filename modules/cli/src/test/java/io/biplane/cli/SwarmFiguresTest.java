@@ -71,4 +71,13 @@ class SwarmFiguresTest {
                         3))
                 .contains("faults: step b fired with no seed");
     }
+
+    @Test
+    void a_statement_that_is_sent_with_no_seed_misses_it_too() throws Exception {
+        assertThat(summary(
+                        "{ at: 1s, pause: n1, for: 100ms }, { when: drained(n1), id: b, sql: SELECT 1 }",
+                        "--seeds 3..4 --gate --floor canary=0",
+                        3))
+                .contains("faults: step b fired with no seed");
+    }
 }

@@ -198,7 +198,7 @@ class ActionTest {
         Files.writeString(folder.resolve("command"), """
                 #!/bin/sh
                 mkdir "$RUNNER_TEMP/biplane/latest"
-                printf 'file\\tseed\\tverdict\\na.yaml\\t17\\tran_out\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                printf 'file\\tseed\\tverdict\\na.yaml\\t7\\theld\\na.yaml\\t17\\tran_out\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
                 """);
         Path corpus = action.workspace().resolve("seeds.tsv");
 
@@ -209,6 +209,10 @@ class ActionTest {
 
         Files.writeString(corpus, "7\n");
         assertThat(run(0, "mode", "nightly", "corpus", "seeds.tsv").code()).isZero();
+        Files.writeString(corpus, "7\n8\n");
+        ended = run(0, "mode", "nightly", "corpus", "seeds.tsv");
+        assertThat(ended.code()).isEqualTo(3);
+        assertThat(ended.log()).contains("::error::seed 8 of the corpus was not over");
         Files.writeString(corpus, "7\n17\n");
         assertThat(run(0, "mode", "nightly", "corpus", "seeds.tsv").code()).isEqualTo(3);
     }

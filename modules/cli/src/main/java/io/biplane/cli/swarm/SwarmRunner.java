@@ -113,9 +113,9 @@ final class SwarmRunner {
             Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
-            boolean isLate = environment.nanos().getAsLong() > until;
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
+            boolean isLate = environment.nanos().getAsLong() > until;
             List<String> missed = missed(swarm, floors, isLate);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
@@ -386,7 +386,7 @@ final class SwarmRunner {
         Path page = folder.told(SwarmFiles.PAGE, true);
         console.end(verdict, swarm, Optional.of(page.toString()), speed);
         if (consoleFlags.isAnnotating()) {
-            CodeHost.tell(Annotations.of(swarm), environment, console::line);
+            CodeHost.tell(Annotations.of(swarm, missed), environment, console::line);
         }
         return code;
     }

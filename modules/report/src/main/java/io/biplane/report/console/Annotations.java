@@ -100,8 +100,13 @@ public final class Annotations {
         }
     }
 
-    /** One for each expectation of each file that was broken with some seeds. */
-    public static List<Annotation> of(Swarm swarm) {
+    /**
+     * One for each expectation of each file that was broken with some seeds.
+     *
+     * @param missed what the swarm fell short of, in words; each stands behind those, at the head
+     *     of the file that it names, or of the first
+     */
+    public static List<Annotation> of(Swarm swarm, List<String> missed) {
         Stream<Annotation> diverged = swarm.diverged().stream()
                 .limit(1)
                 .map(run -> new Annotation(
@@ -111,7 +116,18 @@ public final class Annotations {
                 .flatMap(file -> found(swarm.sweep(file)).stream())
                 .sorted(MOST_RELEVANT_FIRST)
                 .map(Found::counted);
-        return Stream.concat(diverged, broken).toList();
+        Stream<Annotation> absent = missed.stream()
+                .map(words ->
+                        new Annotation(new SourcePosition(fileOf(words, swarm), 1, 1, ""), words));
+        return Stream.of(diverged, broken, absent).flatMap(some -> some).toList();
+    }
+
+    private static String fileOf(String words, Swarm swarm) {
+        return swarm.files().stream()
+                .filter(file -> (words + " ").contains(" of " + file.path() + " "))
+                .findFirst()
+                .orElse(swarm.files().get(0))
+                .path();
     }
 
     private static List<Found> found(Sweep sweep) {

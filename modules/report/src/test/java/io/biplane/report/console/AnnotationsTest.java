@@ -81,7 +81,7 @@ class AnnotationsTest {
                 2,
                 List.of(of("a.yaml", broken(1, RARE)), of("b.yaml", crashed(1))),
                 List.of());
-        assertThat(brief(Annotations.of(swarm)))
+        assertThat(brief(Annotations.of(swarm, List.of())))
                 .containsExactly(
                         "Safety: two leaders: broken with 1 of 1 runs",
                         "rare: broken with 1 of 1 runs",
@@ -89,11 +89,29 @@ class AnnotationsTest {
     }
 
     @Test
+    void when_aSwarmMissesFloors_then_theyStandBehindWhatWasBroken_atTheirFiles() {
+        Swarm swarm = new Swarm(
+                List.of(new Swarm.File(header("a.yaml")), new Swarm.File(header("b.yaml"))),
+                "1",
+                2,
+                List.of(of("b.yaml", crashed(1))),
+                List.of());
+        List<String> missed =
+                List.of("faults: step x fired with no seed of b.yaml", "budget: it ended");
+        assertThat(Annotations.of(swarm, missed))
+                .extracting(Annotation::toString)
+                .hasSize(3)
+                .endsWith(
+                        "b.yaml:1:1: faults: step x fired with no seed of b.yaml",
+                        "a.yaml:1:1: budget: it ended");
+    }
+
+    @Test
     void when_aRunBreaksOneThingTwice_then_itCountsOnce_andItsFlagsAreTold() {
         SwarmRun run = of("a.yaml", broken(1, RARE, RARE)).drawnBy(List.of(3L));
         Swarm.File file = new Swarm.File(header("a.yaml"));
         Swarm swarm = new Swarm(List.of(file), "1", 1, List.of(run), List.of());
-        assertThat(Annotations.of(swarm).get(0).message())
+        assertThat(Annotations.of(swarm, List.of()).get(0).message())
                 .startsWith("rare: broken with 1 of 1 runs, seed 1 --draws-of 3: ");
         assertThat(swarm.sweep(file).replayCommand(1)).endsWith("--seed 1 --draws-of 3");
     }
@@ -107,7 +125,7 @@ class AnnotationsTest {
                 1,
                 List.of(of("a.yaml", broken(1, RARE))),
                 List.of());
-        assertThat(Annotations.of(swarm).get(0).message())
+        assertThat(Annotations.of(swarm, List.of()).get(0).message())
                 .startsWith("rare: broken with 1 of 1 runs, seed 1 --nodes 7: ");
     }
 

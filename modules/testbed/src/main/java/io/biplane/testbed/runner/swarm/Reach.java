@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param unseen of those kinds, the ones that a variant did not see, by its label
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
- * @param fired of each step that tries the cluster and that the run had, by the id that the file
- *     gives it, whether it came to fire
+ * @param fired of each step that the run had, by the id that the file gives it, whether it came to
+ *     fire; with {@code safety_only} of those that try the cluster
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -154,8 +154,9 @@ public record Reach(
             Set<String> begun = variant.course().faults().stream()
                     .map(FaultWindow::step)
                     .collect(Collectors.toCollection(TreeSet::new));
-            scenarioOf(variant, result).timeline().stream()
-                    .filter(TimelineStep::disturbs)
+            Scenario scenario = scenarioOf(variant, result);
+            scenario.timeline().stream()
+                    .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
                     .forEach(step -> fired.merge(
                             step.group(), begun.contains(step.id()), Boolean::logicalOr));
         }
