@@ -23,7 +23,7 @@ class SwitchFailureTest {
         assertThat(load.since(before).unavailable()).isLessThan(Duration.ofSeconds(12));
         Load later = load.since(before.plusSeconds(15));
         assertThat(later.errors()).isZero();
-        assertThat(later.slowest())
-                .isLessThan(Duration.ofSeconds(1)); // who still waits is no error yet
+        // Who still waits is no error yet.
+        assertThat(later.slowest()).isLessThan(Duration.ofSeconds(1));
     }
 }

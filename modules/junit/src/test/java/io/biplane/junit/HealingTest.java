@@ -190,4 +190,23 @@ class HealingTest {
 
         assertThat(cluster.node("n4").isReady()).isTrue();
     }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "clusters.sim.spare_nodes=1")
+    void a_kill_is_over_when_its_node_serves_elsewhere(Chaos chaos, SimClock clock) {
+        Fault killed = chaos.kill("n1");
+        chaos.inject("move_node: { node: n1, to: n4 }");
+
+        clock.await(killed::isOver).within("30s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_start_outwaits_a_cut_that_the_test_heals(Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault cut = chaos.isolate("n3");
+        chaos.inject("restart: n3");
+        clock.run("65s");
+        cut.heal();
+
+        clock.await(() -> cluster.node("n3").isReady()).within("30s");
+    }
 }

@@ -271,8 +271,25 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void future_by_a_helper(Load load, SimClock clock) {
+            clock.run("100ms");
+            isCalm(load, Duration.ZERO);
+            isCalm(load, clock.now().plusSeconds(1));
+        }
+
+        private static void isCalm(Load load, Duration from) {
+            assertThat(load.since(from).errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        void no_load_and_caught(Cluster cluster, SimClock clock) {
+            clock.run("1ms");
+            assertThrows(AssertionError.class, () -> cluster.load("nope").errors());
+        }
+
+        @BiplaneTest(seeds = 1)
         void one_for_all(Cluster cluster) {
-            cluster.node("all_nodes");
+            assertThrows(AssertionError.class, () -> cluster.node("all_nodes"));
         }
 
         @BiplaneTest(seeds = 1)
@@ -297,6 +314,8 @@ class VerdictsTest {
             fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
             times_of_nothing      | an operation of kv was due in the time that the test asks about
             times_of_the_future   | that the test asks about at VerdictsTest.java:
+            future_by_a_helper    | , called at VerdictsTest.java:
+            no_load_and_caught    | there is no load 'nope'
             answered_too_late     | , not within 100ms
             mistyped_and_caught   | 42601
             committed_within      | commits by itself

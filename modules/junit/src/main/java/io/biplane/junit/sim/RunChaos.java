@@ -8,6 +8,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.SimNode.Location;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.step.DisruptedNode;
 
@@ -63,8 +64,8 @@ final class RunChaos implements Chaos {
     private static void refuseWhatNobodyFeels(RunningTest test, TimelineStep step) {
         if (step.verb().facts().fault()) {
             RunLoad.endBefore(test.nowNanos(), test.run().scenario().loads()).ifPresent(end -> {
-                throw new TestMistake("no client would meet '" + step.verb().name()
-                        + "': they have stopped at " + end);
+                throw RunningTest.mistake(new TestMistake("no client would meet '"
+                        + step.verb().name() + "': they have stopped at " + end));
             });
         }
     }
@@ -229,6 +230,8 @@ final class RunChaos implements Chaos {
     /** A node whose process a step has ended; what befalls its next one is not that step's. */
     private static final class Taken {
         private final SimNode node;
+        /** Follows it, if it is moved to another machine. */
+        private final Location location;
 
         /**
          * Whether another step has had it: since its end, or since the start of its next process.
@@ -239,6 +242,7 @@ final class RunChaos implements Chaos {
 
         Taken(SimNode node) {
             this.node = node;
+            this.location = node.location();
 
             isTakenOver = node.isTakenOverFromNow();
             node.whenRunning(() -> {
@@ -248,7 +252,9 @@ final class RunChaos implements Chaos {
         }
 
         boolean isBack() {
-            return node.isReady() || hasStarted && isTakenOver.getAsBoolean();
+            return node.isReady()
+                    || location.machine().isReady()
+                    || hasStarted && isTakenOver.getAsBoolean();
         }
 
         boolean isKept() {

@@ -39,8 +39,8 @@ final class RunCluster implements Cluster {
             throw new AssertionError("nobody is " + node + " now");
         }
         if (names.size() > 1) {
-            throw new TestMistake(node + " is " + String.join(", ", names)
-                    + " now, and node(…) tells of one: name it, or look at nodes()");
+            throw RunningTest.mistake(new TestMistake(node + " is " + String.join(", ", names)
+                    + " now, and node(…) tells of one: name it, or look at nodes()"));
         }
         return test.run().clusters().of(names.get(0)).status().stream()
                 .filter(status -> status.name().equals(names.get(0)))

@@ -33,13 +33,13 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         return all.stream()
                 .filter(load -> name.isEmpty() || load.load().equals(name.get()))
                 .findFirst()
-                .orElseThrow(() -> new TestMistake(
+                .orElseThrow(() -> RunningTest.mistake(new TestMistake(
                         all.isEmpty()
                                 ? "the scenario has no load"
                                 : "there is no load '" + name.orElse("") + "'; the scenario has "
                                         + all.stream()
                                                 .map(Samples::load)
-                                                .collect(Collectors.joining(", "))));
+                                                .collect(Collectors.joining(", ")))));
     }
 
     /** An outage that goes on has ended no operation yet. */
@@ -114,18 +114,28 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
                 .filter(one -> one.name().equals(meant))
                 .toList();
         endBefore(from.toNanos(), load).ifPresent(end -> {
-            throw new TestMistake("no operation is due from " + DurationText.print(from.toNanos())
-                    + " on: clients stop at " + end);
+            throw RunningTest.mistake(new TestMistake("no operation is due from "
+                    + DurationText.print(from.toNanos()) + " on: clients stop at " + end));
         });
         return new RunLoad(name, from.toNanos(), caller());
     }
 
+    /**
+     * All calls of the test's own code: a helper asks about another stretch for each of its
+     * callers.
+     */
     private static String caller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.filter(frame -> !isBetween(frame.getDeclaringClass()))
-                        .findFirst())
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
+                .walk(frames -> frames.dropWhile(frame -> isBetween(frame.getDeclaringClass()))
+                        .takeWhile(frame -> isOwn(frame.getDeclaringClass()))
+                        .filter(frame -> frame.getDeclaringClass().getClassLoader() != null)
+                        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                        .collect(Collectors.joining(", called at ", " at ", "")));
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        return !type.getPackageName().equals(RunLoad.class.getPackageName())
+                && !type.getPackageName().startsWith("org.junit.platform");
     }
 
     private static boolean isBetween(Class<?> type) {

@@ -14,6 +14,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.timeline.Remedy;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,9 @@ final class SwarmDraw {
 
     private final Tree file;
     private final List<Long> seeds;
+
+    /** The first variant; all have their mark, and each step on the same side of it. */
+    private final Tree variant;
 
     /** Its seed draws conditions, and the steps that may fire before it. */
     private final Optional<Fork> fork;
@@ -75,7 +79,8 @@ final class SwarmDraw {
     private SwarmDraw(Tree file, List<Long> seeds) {
         this.file = file;
         this.seeds = seeds;
-        this.fork = Forks.of(file);
+        this.variant = Variants.of(file, new ReadContext(0)).get(0).tree();
+        this.fork = Forks.of(variant);
         this.compared = KeyPath.comparedIn(file);
     }
 
@@ -161,15 +166,35 @@ final class SwarmDraw {
                         && step.at(StepKeys.WHEN.name()).isEmpty())
                 .toList());
         if (firm.isEmpty()) {
-            firm = ids(worth.stream()
-                    .filter(step ->
-                            Forks.awaited(step).filter(ids(all)::contains).isEmpty())
-                    .toList());
+            firm = ids(
+                    worth.stream().filter(step -> !waitsForWhatMayGo(step, all)).toList());
         }
         if (!firm.isEmpty() && gone.containsAll(firm)) {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
         }
         return gone;
+    }
+
+    /**
+     * For a step that may be left out, or for a remedy, which goes with its fault; by way of
+     * others, too.
+     */
+    private boolean waitsForWhatMayGo(Tree step, List<Tree> omissible) {
+        return Forks.awaited(step).stream()
+                .flatMap(id -> steps(file).stream()
+                        .filter(other -> StepIds.written(other).equals(Optional.of(id))))
+                .anyMatch(other -> omissible.contains(other)
+                        || endsOneFault(other)
+                        || waitsForWhatMayGo(other, omissible));
+    }
+
+    private static boolean endsOneFault(Tree step) {
+        return step.at(Remedy.Resume.FACTS.word()).isPresent()
+                || step.at(Remedy.Heal.FACTS.word())
+                        .filter(heal -> heal instanceof Tree.Scalar id
+                                ? !id.text().isEmpty()
+                                : !heal.keys().isEmpty())
+                        .isPresent();
     }
 
     /** Whether the keys {@code faults} and {@code omit} let a step be carried out. */
@@ -203,7 +228,8 @@ final class SwarmDraw {
     }
 
     private boolean isBehindFork(Tree step) {
-        return fork.filter(at -> Forks.isBehind(step, steps(file), at)).isPresent();
+        Tree asRun = steps(variant).get(steps(file).indexOf(step));
+        return fork.filter(at -> Forks.isBehind(asRun, steps(variant), at)).isPresent();
     }
 
     private void omissions() {

@@ -70,7 +70,7 @@ final class Variants {
         for (Compared compared : all) {
             variants = multiply(variants, compared);
         }
-        if (!variants.stream().allMatch(variant -> shared(variant.tree()).equals(shared(rest)))) {
+        if (variants.stream().map(variant -> shared(variant.tree())).distinct().count() > 1) {
             context.report(
                     compare.get().position(),
                     Problem.Kind.MEANING,

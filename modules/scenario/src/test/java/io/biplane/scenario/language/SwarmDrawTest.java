@@ -265,20 +265,63 @@ final class SwarmDrawTest {
 
     @Test
     void a_resume_goes_with_its_pause() throws Exception {
-        ScenarioFile file = ScenarioFile.parse("test.yaml", """
-                scenario: s
-                clusters: { e: { nodes: 3 } }
+        assertThat(subsets("""
                 timeline:
                   - { at: 1s, id: one, pause: n1 }
                   - { at: 2s, id: one-on, resume: n1 }
                   - { at: 3s, id: two, pause: n2 }
                   - { at: 4s, id: two-on, resume: n2 }
-                """, Overrides.NONE).swarming();
+                """))
+                .containsExactly("one one-on", "one one-on two two-on", "two two-on");
+    }
+
+    @Test
+    void a_resume_goes_with_its_own_pause_of_a_node_that_is_paused_twice() throws Exception {
+        assertThat(subsets("""
+                timeline:
+                  - { at: 1s, id: one, pause: n1 }
+                  - { at: 2s, id: one-on, resume: n1 }
+                  - { at: 3s, id: two, pause: n1 }
+                  - { at: 4s, id: two-on, resume: n1 }
+                """))
+                .containsExactly("one one-on", "one one-on two two-on", "two two-on");
+    }
+
+    @Test
+    void a_fault_stays_that_waits_for_no_remedy() throws Exception {
+        assertThat(subsets("""
+                timeline:
+                  - { at: 500ms, id: go, mark: m }
+                  - { after: go, id: one, pause: n1 }
+                  - { at: 1s, id: one-on, resume: n1 }
+                  - { after: one-on, id: two, kill: n2, for: 1s }
+                """)).containsExactly("go one one-on", "go one one-on two");
+    }
+
+    @Test
+    void the_side_of_a_step_is_that_of_its_compared_times() throws Exception {
+        assertThat(subsets("""
+                timeline:
+                  - { at: 3s, id: one, pause: n1, for: 100ms }
+                  - { at: 2s, id: go, mark: m }
+                  - { at: 1s, id: two, pause: n2, for: 100ms }
+                  - { at: 4s, id: three, pause: n3, for: 100ms }
+                from: m
+                compare: { timeline.two.at: [3s, 3500ms] }
+                """)).containsExactly("go one three", "go one three two", "go one two");
+    }
+
+    /** The steps that the first twenty seeds leave of a file, in its first variant. */
+    private static Set<String> subsets(String rest) throws Exception {
+        ScenarioFile file = ScenarioFile.parse(
+                        "test.yaml",
+                        "scenario: s\nclusters: { e: { nodes: 3 } }\n" + rest,
+                        Overrides.NONE)
+                .swarming();
         Set<String> subsets = new TreeSet<>();
         for (long seed = 1; seed <= 20; seed++) {
             subsets.add(groups(file.scenarios(seed).get(0)));
         }
-
-        assertThat(subsets).containsExactly("one one-on", "one one-on two two-on", "two two-on");
+        return subsets;
     }
 }

@@ -160,16 +160,19 @@ final class LastingFaults {
         }
     }
 
-    /** Names of the machines that are under a fault which is felt now, and is written to end. */
-    List<String> hindered() {
-        boolean mayBeHealed = !world.scenario().budget().quiet().isEmpty()
-                || world.scenario().timeline().stream()
-                        .anyMatch(step -> step.verb() instanceof Remedy);
+    /** Names of the machines that are under a fault which is felt now, and of one of some steps. */
+    List<String> hindered(Predicate<TimelineStep> isMeant) {
+        List<SimNode> ended = selfEnded.since(0);
         return lasting.values().stream()
-                .filter(fault -> mayBeHealed || fault.firing().step().forNanos().isPresent())
+                .filter(fault -> isMeant.test(fault.firing().step()))
                 .filter(fault -> !showsInPowerLoss(fault.firing().step().verb()))
                 .flatMap(fault -> fault.firing().sides().stream())
                 .flatMap(List::stream)
+                // The end of a fault does not start a node that somebody else has ended.
+                .filter(name -> world.clusters().nodes().stream()
+                        .noneMatch(node -> node.name().equals(name)
+                                && !node.isRunning()
+                                && !ended.contains(node)))
                 .toList();
     }
 

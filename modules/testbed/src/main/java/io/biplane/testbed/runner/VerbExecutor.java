@@ -4,6 +4,7 @@ import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -14,6 +15,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.PendingRemedies;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
 
@@ -41,6 +43,7 @@ final class VerbExecutor {
     private final LastingFaults lasting;
     private final VerbTable table;
     private final BudgetGuard guard;
+    private final PendingRemedies remedies;
     private final Disruptions disruptions = new Disruptions();
     /** All so far; a fault that waited when one meant it does not begin. */
     private final List<Remedy.Heal> heals = new ArrayList<>();
@@ -131,6 +134,7 @@ final class VerbExecutor {
         this.world = world;
         this.waiting = waiting;
         this.targets = targets;
+        this.remedies = new PendingRemedies(world.scenario());
         this.effects = new StepEffects(world.clusters(), world.scenario().loads(), targets::range);
         Faults faults = new Faults(world.simulation());
         this.guard = new BudgetGuard(
@@ -153,13 +157,18 @@ final class VerbExecutor {
     }
 
     private Set<String> underFaults() {
-        Set<String> machines = new TreeSet<>(lasting.hindered());
-        machines.addAll(disruptions.keptForNow());
+        Set<String> machines = new TreeSet<>(lasting.hindered(remedies::endFault));
+        machines.addAll(disruptions.kept(remedies::bringBack));
+        remedies.restarted().stream()
+                .map(Target.Named::node)
+                .filter(name -> !world.clusters().node(name).isRunning())
+                .forEach(machines::add);
         return machines;
     }
 
     /** Begins a step; what it does goes on in virtual time. */
     void begin(TimelineStep step, Progress progress) {
+        remedies.fired(step);
         List<SimNode> justStarted = endWhatIsDue(step);
         long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
@@ -341,6 +350,7 @@ final class VerbExecutor {
      * their drains are done; a step that waits goes on waiting.
      */
     void healAll() {
+        remedies.quietBegan();
         lasting.endAll();
         disruptions.endAll(step -> true);
         startAll();

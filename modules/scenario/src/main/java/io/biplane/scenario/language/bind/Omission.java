@@ -68,7 +68,9 @@ final class Omission {
     private static boolean dependsOnOther(
             TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
         if (step.verb() instanceof Remedy.Resume resume) {
-            List<TimelineStep> pauses = pauses(resume, timeline);
+            List<TimelineStep> pauses = timeline.stream()
+                    .filter(other -> mayEnd(step, resume, other, kept))
+                    .toList();
             if (!pauses.isEmpty() && pauses.stream().noneMatch(kept::contains)) {
                 return true;
             }
@@ -79,14 +81,36 @@ final class Omission {
                 .anyMatch(other -> !kept.contains(other));
     }
 
-    /** Those that it may end: all but those that name other nodes. */
-    private static List<TimelineStep> pauses(Remedy.Resume resume, List<TimelineStep> timeline) {
-        return timeline.stream()
-                .filter(step -> step.verb() instanceof MachineFault.Pause pause
-                        && pause.nodes().stream()
-                                .anyMatch(paused -> resume.nodes().stream()
-                                        .anyMatch(resumed -> mayBeSame(paused, resumed))))
+    /** Any pause but one of other nodes, one that comes later, and one that is resumed before. */
+    private static boolean mayEnd(
+            TimelineStep step, Remedy.Resume resume, TimelineStep other, List<TimelineStep> kept) {
+        if (!(other.verb() instanceof MachineFault.Pause pause) || isBefore(step, other)) {
+            return false;
+        }
+        List<Target> resumedBefore = kept.stream()
+                .filter(between -> between.verb() instanceof Remedy.Resume
+                        && isBefore(other, between)
+                        && isBefore(between, step))
+                .flatMap(between -> ((Remedy.Resume) between.verb()).nodes().stream())
                 .toList();
+        return pause.nodes().stream()
+                .filter(paused ->
+                        resumedBefore.stream().noneMatch(resumed -> isSame(paused, resumed)))
+                .anyMatch(paused ->
+                        resume.nodes().stream().anyMatch(resumed -> mayBeSame(paused, resumed)));
+    }
+
+    /** Whether that stands written. */
+    private static boolean isBefore(TimelineStep one, TimelineStep other) {
+        return one.trigger() instanceof StepTrigger.At first
+                && other.trigger() instanceof StepTrigger.At second
+                && first.atNanos() < second.atNanos();
+    }
+
+    private static boolean isSame(Target one, Target other) {
+        return one instanceof Target.Named
+                && other instanceof Target.Named
+                && mayBeSame(one, other);
     }
 
     private static boolean mayBeSame(Target one, Target other) {

@@ -103,9 +103,9 @@ public final class Disruptions {
         return disruption;
     }
 
-    /** Names of the nodes that a step has taken and will bring back, by its {@code for}. */
-    public List<String> keptForNow() {
-        return meant(step -> step.forNanos().isPresent()).stream()
+    /** Names of the nodes that some steps have taken, and still answer for. */
+    public List<String> kept(Predicate<TimelineStep> isMeant) {
+        return meant(isMeant).stream()
                 .flatMap(disruption -> disruption.nodes.stream())
                 .filter(DisruptedNode::isKept)
                 .map(node -> node.machine().name())

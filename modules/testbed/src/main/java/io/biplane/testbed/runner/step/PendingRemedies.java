@@ -1,0 +1,69 @@
+package io.biplane.testbed.runner.step;
+
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Target;
+import io.biplane.scenario.timeline.TimelineStep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What is still to come in a run that ends faults: steps of its file, and quiet windows. */
+public final class PendingRemedies {
+    private final List<TimelineStep> written;
+    private final List<TimelineStep> pending;
+    private int quietWindows;
+
+    /** At a run's beginning. */
+    public PendingRemedies(Scenario scenario) {
+        this.written = scenario.timeline();
+        this.pending = new ArrayList<>(written);
+        this.quietWindows = scenario.budget().quiet().size();
+    }
+
+    /** A step fires now. */
+    public void fired(TimelineStep step) {
+        pending.removeIf(other -> other.id().equals(step.id()));
+    }
+
+    /** A quiet window begins now. */
+    public void quietBegan() {
+        quietWindows--;
+    }
+
+    /**
+     * Whether the nodes that a step has taken are going to be given back. Who adds a step to a run,
+     * as a test does, heals it in its own time.
+     */
+    public boolean bringBack(TimelineStep step) {
+        return step.forNanos().isPresent()
+                || quietWindows > 0
+                || written.stream().noneMatch(other -> other.id().equals(step.id()))
+                || verbs(Remedy.Heal.class)
+                        .anyMatch(heal -> heal.stepId().filter(step::isCalled).isPresent());
+    }
+
+    /** Whether the fault of a step, one of network, disk, processor or clock, is going to end. */
+    public boolean endFault(TimelineStep step) {
+        return bringBack(step)
+                || verbs(Remedy.Heal.class).anyMatch(heal -> heal.stepId().isEmpty())
+                || step.verb() instanceof MachineFault.Pause
+                        && verbs(Remedy.Resume.class).findAny().isPresent();
+    }
+
+    /** The nodes that a {@code restart} names which is still to come. */
+    public List<Target.Named> restarted() {
+        return verbs(ProcessVerb.Restart.class)
+                .flatMap(restart -> restart.nodes().stream())
+                .filter(Target.Named.class::isInstance)
+                .map(Target.Named.class::cast)
+                .toList();
+    }
+
+    private <T> Stream<T> verbs(Class<T> type) {
+        return pending.stream().map(TimelineStep::verb).filter(type::isInstance).map(type::cast);
+    }
+}
