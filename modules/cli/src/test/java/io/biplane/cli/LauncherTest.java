@@ -164,6 +164,13 @@ class LauncherTest {
     }
 
     @Test
+    void when_theUserGivesTheFirstSizeOfTheHeap_then_theLargestStays() throws Exception {
+        assertThat(launch(Map.of("JAVA_TOOL_OPTIONS", "-Xms3g"), "swarm", "x.yaml"))
+                .filteredOn(option -> option.startsWith("-Xm"))
+                .containsExactly("-Xmx3g");
+    }
+
+    @Test
     void when_anEarlierVersionHasLeftItsJar_then_theNewestRuns() throws Exception {
         List<String> before = launch(Map.of(), "list");
         Path old = Path.of(before.get(before.indexOf("-jar") + 1));

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -166,8 +167,11 @@ final class SwarmDraw {
                         && step.at(StepKeys.WHEN.name()).isEmpty())
                 .toList());
         if (firm.isEmpty()) {
-            firm = ids(
-                    worth.stream().filter(step -> !waitsForWhatMayGo(step, all)).toList());
+            // A remedy goes with its fault.
+            firm = notWaiting(worth, other -> all.contains(other) || endsOneFault(other));
+        }
+        if (firm.isEmpty()) {
+            firm = notWaiting(worth, all::contains);
         }
         if (!firm.isEmpty() && gone.containsAll(firm)) {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
@@ -175,17 +179,16 @@ final class SwarmDraw {
         return gone;
     }
 
-    /**
-     * For a step that may be left out, or for a remedy, which goes with its fault; by way of
-     * others, too.
-     */
-    private boolean waitsForWhatMayGo(Tree step, List<Tree> omissible) {
+    private List<String> notWaiting(List<Tree> steps, Predicate<Tree> mayGo) {
+        return ids(steps.stream().filter(step -> !waitsFor(step, mayGo)).toList());
+    }
+
+    /** By way of other steps, too. */
+    private boolean waitsFor(Tree step, Predicate<Tree> isMeant) {
         return Forks.awaited(step).stream()
                 .flatMap(id -> steps(file).stream()
                         .filter(other -> StepIds.written(other).equals(Optional.of(id))))
-                .anyMatch(other -> omissible.contains(other)
-                        || endsOneFault(other)
-                        || waitsForWhatMayGo(other, omissible));
+                .anyMatch(other -> isMeant.test(other) || waitsFor(other, isMeant));
     }
 
     private static boolean endsOneFault(Tree step) {

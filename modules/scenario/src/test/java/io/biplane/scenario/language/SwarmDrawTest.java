@@ -299,6 +299,18 @@ final class SwarmDrawTest {
     }
 
     @Test
+    void a_fault_stays_behind_a_remedy_that_always_stays() throws Exception {
+        assertThat(subsets("""
+                timeline:
+                  - { at: 500ms, id: cut, isolate: n1 }
+                  - { at: 1s, id: go, mark: m }
+                  - { at: 2s, id: healed, heal: cut }
+                  - { after: healed, id: two, pause: n2, for: 1s }
+                from: m
+                """)).containsExactly("cut go healed two");
+    }
+
+    @Test
     void the_side_of_a_step_is_that_of_its_compared_times() throws Exception {
         assertThat(subsets("""
                 timeline:

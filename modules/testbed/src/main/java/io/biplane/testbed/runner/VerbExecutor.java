@@ -1,10 +1,10 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
-import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -159,9 +159,13 @@ final class VerbExecutor {
     private Set<String> underFaults() {
         Set<String> machines = new TreeSet<>(lasting.hindered(remedies::endFault));
         machines.addAll(disruptions.kept(remedies::bringBack));
-        remedies.restarted().stream()
-                .map(Target.Named::node)
-                .filter(name -> !world.clusters().node(name).isRunning())
+        lasting.hindered(step -> step.verb() instanceof MachineFault.Pause).stream()
+                .filter(remedies::mayEndPause)
+                .forEach(machines::add);
+        world.clusters().nodes().stream()
+                .filter(node -> !node.isRunning())
+                .map(SimNode::name)
+                .filter(remedies::mayStart)
                 .forEach(machines::add);
         return machines;
     }

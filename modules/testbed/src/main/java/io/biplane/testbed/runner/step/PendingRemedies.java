@@ -1,11 +1,11 @@
 package io.biplane.testbed.runner.step;
 
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,18 +49,27 @@ public final class PendingRemedies {
     /** Whether the fault of a step, one of network, disk, processor or clock, is going to end. */
     public boolean endFault(TimelineStep step) {
         return bringBack(step)
-                || verbs(Remedy.Heal.class).anyMatch(heal -> heal.stepId().isEmpty())
-                || step.verb() instanceof MachineFault.Pause
-                        && verbs(Remedy.Resume.class).findAny().isPresent();
+                || verbs(Remedy.Heal.class).anyMatch(heal -> heal.stepId().isEmpty());
     }
 
-    /** The nodes that a {@code restart} names which is still to come. */
-    public List<Target.Named> restarted() {
-        return verbs(ProcessVerb.Restart.class)
-                .flatMap(restart -> restart.nodes().stream())
-                .filter(Target.Named.class::isInstance)
-                .map(Target.Named.class::cast)
-                .toList();
+    /** Whether a step is still to come that may start a process on a machine. */
+    public boolean mayStart(String machine) {
+        return verbs(ProcessVerb.class)
+                .filter(verb -> verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
+                .anyMatch(verb -> mayMean(verb.nodes(), machine));
+    }
+
+    /** The same, or one that may resume its process. */
+    public boolean mayEndPause(String machine) {
+        return mayStart(machine)
+                || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine));
+    }
+
+    /** Whom a role or a draw means is not known before its step fires. */
+    private static boolean mayMean(List<Target> targets, String machine) {
+        return targets.stream()
+                .anyMatch(target ->
+                        !(target instanceof Target.Named named) || named.node().equals(machine));
     }
 
     private <T> Stream<T> verbs(Class<T> type) {
