@@ -198,7 +198,7 @@ class ActionTest {
         Files.writeString(folder.resolve("command"), """
                 #!/bin/sh
                 mkdir "$RUNNER_TEMP/biplane/latest"
-                printf 'file\\tseed\\tverdict\\na.yaml\\t7\\theld\\na.yaml\\t17\\tran_out\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                printf 'file\\tseed\\tverdict\\na.yaml\\t7\\theld\\nb.yaml\\t7\\theld\\na.yaml\\t8\\theld\\na.yaml\\t17\\tran_out\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
                 """);
         Path corpus = action.workspace().resolve("seeds.tsv");
 
