@@ -47,8 +47,8 @@ class NodeFailuresTest {
         blackout.heal();
         clock.await(() -> cluster.hasLeaseholder("main.kv")).within("20s");
         Duration back = clock.now();
-        clock.run("5s");
-        assertThat(load.since(back).acknowledged()).isPositive();
+        // The balancer needs two health checks to send anybody there, and clients have a backlog.
+        clock.await(() -> load.since(back).acknowledged() > 0).within("8s");
     }
 
     @BiplaneTest(seeds = 2)
