@@ -111,6 +111,21 @@ class FuzzTest {
         assertThat(measured).contains("unavailable");
     }
 
+    /** Drawn as 4889 and four more. */
+    @Test
+    void when_aStatementIsNeverAnswered_then_itsStepLastsToTheEnd() throws Exception {
+        assertThat(complaints("""
+                scenario: no answer
+                horizon: 3s
+                clusters: { e: { nodes: 3, storage: heap } }
+                timeline:
+                  - { at: 500ms, pause: all_nodes }
+                  - { at: 1s, id: ask, sql: SELECT 1 }
+                expect:
+                  during ask: { duration: < 1s, lease_expired: 0 }
+                """)).isEmpty();
+    }
+
     @Test
     @Tag("nightly")
     void when_thousandsAreWellFormed_then_allTheirRunsHaveResults() throws Exception {

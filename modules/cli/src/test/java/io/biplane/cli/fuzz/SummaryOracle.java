@@ -5,11 +5,13 @@ import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
+import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Measures;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.OperationTotal;
@@ -315,11 +317,8 @@ final class SummaryOracle {
             steps = steps.stream().min(Comparator.comparingLong(FaultWindow::fromNanos)).stream()
                     .toList();
         } else if (scope instanceof Scope.After) {
-            steps =
-                    steps.stream()
-                            .max(Comparator.comparingLong(step -> step.endNanos(endNanos)))
-                            .stream()
-                            .toList();
+            steps = steps.stream().max(Comparator.comparingLong(this::over)).stream()
+                    .toList();
         }
         // The first step cuts the phase short: it says when the warm-up was over at the earliest.
         boolean isWarmupCut = scope instanceof Scope.Before && warmup() == firstStep();
@@ -362,8 +361,8 @@ final class SummaryOracle {
     private long[] window(ThresholdResult told, Optional<FaultWindow> step) {
         Scope.Window scope = told.threshold().scope().window();
         List<FaultWindow> all = result.course().faults();
-        long over = step.map(fault -> fault.endNanos(endNanos))
-                .orElse(all.stream().mapToLong(f -> f.endNanos(endNanos)).max().orElse(0));
+        long over = step.map(this::over)
+                .orElse(all.stream().mapToLong(this::over).max().orElse(0));
         if (scope instanceof Scope.During) {
             return new long[] {step.orElseThrow().fromNanos(), over};
         }
@@ -379,6 +378,18 @@ final class SummaryOracle {
             return new long[] {warmup(), step.map(FaultWindow::fromNanos).orElse(firstStep())};
         }
         return new long[] {scope instanceof Scope.After ? over : 0, endNanos};
+    }
+
+    private long over(FaultWindow step) {
+        return takesTime(step) && step.untilNanos().isEmpty() ? endNanos : step.endNanos(endNanos);
+    }
+
+    /** A statement does, until it is answered. */
+    private static boolean takesTime(FaultWindow step) {
+        return step.lasting()
+                || VerbKeys.VERBS.stream()
+                        .anyMatch(verb -> verb.word().equals(step.action().verb())
+                                && verb.facts().course() == Course.STATEMENT);
     }
 
     /** The time that {@code within} gives, as it is written. */
@@ -418,7 +429,7 @@ final class SummaryOracle {
         if (metric instanceof Metric.StepDuration) {
             return result.course().faults().stream()
                     .filter(fault -> fault.step().equals(step))
-                    .filter(fault -> fault.lasting() || fault.untilNanos().isPresent())
+                    .filter(fault -> takesTime(fault) || fault.untilNanos().isPresent())
                     .mapToDouble(fault -> fault.untilNanos().orElse(endNanos) - fault.fromNanos())
                     .findFirst();
         }
