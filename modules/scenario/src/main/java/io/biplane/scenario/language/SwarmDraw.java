@@ -111,7 +111,7 @@ final class SwarmDraw {
 
     /** Steps go by their ids, so that all need one. */
     private static Tree withIds(Tree file) {
-        List<Tree> steps = steps(file);
+        List<Tree> steps = StepKeys.stepsOf(file);
         return steps.isEmpty()
                 ? file
                 : Overlay.set(
@@ -119,12 +119,6 @@ final class SwarmDraw {
                                 TIMELINE,
                                 new Tree.Sequence(StepIds.assign(steps), file.position()))
                         .orElseThrow();
-    }
-
-    private static List<Tree> steps(Tree file) {
-        return file.at(TIMELINE).orElse(file) instanceof Tree.Sequence steps
-                ? steps.items()
-                : List.of();
     }
 
     /**
@@ -143,7 +137,7 @@ final class SwarmDraw {
     /** Single steps above a mark are the way to it. */
     private List<Tree> omissible() {
         List<Tree> steps = new ArrayList<>();
-        for (Tree step : steps(file)) {
+        for (Tree step : StepKeys.stepsOf(file)) {
             if (Forks.markOf(step).isPresent()) {
                 steps.removeIf(above -> above.at(StepKeys.EVERY.name()).isEmpty());
             } else if (mayGo(step)) {
@@ -186,7 +180,7 @@ final class SwarmDraw {
     /** By way of other steps, too. */
     private boolean waitsFor(Tree step, Predicate<Tree> isMeant) {
         return Forks.awaited(step).stream()
-                .flatMap(id -> steps(file).stream()
+                .flatMap(id -> StepKeys.stepsOf(file).stream()
                         .filter(other -> StepIds.written(other).equals(Optional.of(id))))
                 .anyMatch(other -> isMeant.test(other) || waitsFor(other, isMeant));
     }
@@ -231,8 +225,9 @@ final class SwarmDraw {
     }
 
     private boolean isBehindFork(Tree step) {
-        Tree asRun = steps(variant).get(steps(file).indexOf(step));
-        return fork.filter(at -> Forks.isBehind(asRun, steps(variant), at)).isPresent();
+        Tree asRun = StepKeys.stepsOf(variant).get(StepKeys.stepsOf(file).indexOf(step));
+        return fork.filter(at -> Forks.isBehind(asRun, StepKeys.stepsOf(variant), at))
+                .isPresent();
     }
 
     private void omissions() {
@@ -257,7 +252,7 @@ final class SwarmDraw {
 
     /** A range of times becomes its lower half, its upper half, or stays. */
     private void strengths() {
-        for (Tree step : steps(file)) {
+        for (Tree step : StepKeys.stepsOf(file)) {
             String id = StepIds.written(step).orElse("");
             for (String key : List.of(StepKeys.EVERY.name(), StepKeys.FOR.name())) {
                 String path = TIMELINE + "." + id + "." + key;

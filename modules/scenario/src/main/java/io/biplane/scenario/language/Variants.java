@@ -82,10 +82,7 @@ final class Variants {
 
     /** What says which seed draws which step: the fork, and for each step whether it is behind. */
     private static Optional<Map.Entry<Fork, List<Boolean>>> shared(Tree file) {
-        List<Tree> steps =
-                file.at(ScenarioKeys.TIMELINE.name()).orElse(file) instanceof Tree.Sequence timeline
-                        ? timeline.items()
-                        : List.of();
+        List<Tree> steps = StepKeys.stepsOf(file);
         return Forks.of(file)
                 .map(fork -> Map.entry(
                         fork,

@@ -9,6 +9,14 @@ public sealed interface Target {
     /** Where the file says it. */
     SourcePosition position();
 
+    /**
+     * Whether it may come down to a machine: whom a role or a draw means is not known before its
+     * step fires.
+     */
+    default boolean mayBe(String machine) {
+        return !(this instanceof Named named) || named.node().equals(machine);
+    }
+
     /** A node by name: {@code n3}, or {@code east.n3} where the scenario has several clusters. */
     record Named(String node, SourcePosition position) implements Target {
         @Override

@@ -114,8 +114,7 @@ final class Omission {
     }
 
     private static boolean mayBeSame(Target one, Target other) {
-        return !(one instanceof Target.Named first && other instanceof Target.Named second)
-                || first.node().equals(second.node());
+        return !(one instanceof Target.Named named) || other.mayBe(named.node());
     }
 
     List<TimelineStep> timeline() {

@@ -38,10 +38,7 @@ public final class Forks {
             return Optional.empty();
         }
         String name = from.value(ScenarioKeys.FROM_MARK);
-        List<Tree> steps =
-                file.at(ScenarioKeys.TIMELINE.name()).orElse(file) instanceof Tree.Sequence timeline
-                        ? timeline.items()
-                        : List.of();
+        List<Tree> steps = StepKeys.stepsOf(file);
         List<Tree> marks = steps.stream()
                 .filter(step -> markOf(step).equals(Optional.of(name)))
                 .toList();

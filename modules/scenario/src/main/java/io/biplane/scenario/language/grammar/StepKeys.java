@@ -7,6 +7,7 @@ import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.ConditionText;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
@@ -73,5 +74,12 @@ public final class StepKeys {
                         Optional.empty())
                 .exactlyOne("trigger", TRIGGERS)
                 .exactlyOne("verb", VerbKeys.words());
+    }
+
+    /** The steps of a file as they are written; none if it has no list of them. */
+    public static List<Tree> stepsOf(Tree file) {
+        return file.at(ScenarioKeys.TIMELINE.name()).orElse(file) instanceof Tree.Sequence timeline
+                ? timeline.items()
+                : List.of();
     }
 }

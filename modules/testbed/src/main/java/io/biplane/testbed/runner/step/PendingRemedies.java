@@ -65,11 +65,8 @@ public final class PendingRemedies {
                 || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine));
     }
 
-    /** Whom a role or a draw means is not known before its step fires. */
     private static boolean mayMean(List<Target> targets, String machine) {
-        return targets.stream()
-                .anyMatch(target ->
-                        !(target instanceof Target.Named named) || named.node().equals(machine));
+        return targets.stream().anyMatch(target -> target.mayBe(machine));
     }
 
     private <T> Stream<T> verbs(Class<T> type) {

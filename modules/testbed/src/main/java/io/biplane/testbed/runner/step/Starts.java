@@ -40,10 +40,14 @@ public record Starts(
                         .filter(one -> !isSettled(one))
                         .map(DisruptedNode::machine)
                         .toList();
-                if (open.stream().anyMatch(Starts.this::isHindered)) {
+                if (open.isEmpty()) {
+                    return true;
+                }
+                Set<String> faulty = underFaults.get();
+                if (open.stream().anyMatch(node -> isHindered(node, faulty))) {
                     sinceNanos = nowNanos.getAsLong();
                 }
-                return open.isEmpty() || nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS;
+                return nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS;
             }
         };
     }
@@ -55,8 +59,7 @@ public record Starts(
     }
 
     /** By a fault of its own machine, or by faults that leave no majority whole. */
-    private boolean isHindered(SimNode node) {
-        Set<String> faulty = underFaults.get();
+    private boolean isHindered(SimNode node, Set<String> faulty) {
         List<SimNode> members = Availability.members(clusters.of(node.name()));
         long hit = members.stream().filter(one -> faulty.contains(one.name())).count();
         long gone = members.stream()
