@@ -14,11 +14,14 @@ import akka.cluster.typed.Down;
 import akka.cluster.typed.Join;
 import akka.cluster.typed.Subscribe;
 
+import io.biplane.clustered.message.ResultParts;
 import io.biplane.clustered.message.ToCoordinator;
 import io.biplane.clustered.message.ToWorker;
+import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -55,6 +58,7 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
     private final Results results;
     private final TimerScheduler<ToCoordinator> timers;
     private final TreeMap<String, Enlisted> workers = new TreeMap<>();
+    private final TreeMap<String, ResultParts> arriving = new TreeMap<>();
     private boolean closing;
 
     private CoordinatorActor(
@@ -126,8 +130,15 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
         if (!ended.order().equals(work.order().id())) {
             return this;
         }
+        Optional<SwarmRun> run = arriving.computeIfAbsent(
+                        ended.worker(), first -> new ResultParts())
+                .add(ended);
+        if (run.isEmpty()) {
+            return this;
+        }
+        arriving.remove(ended.worker());
         if (work.leases().end(ended.job())) {
-            results.ended(ended.job(), ended.run());
+            results.ended(ended.job(), run.get());
         }
         Enlisted worker = workers.get(ended.worker());
         if (worker != null && !results.hasLostAny()) {
@@ -174,6 +185,7 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
 
     private Behavior<ToCoordinator> onLeft(Left left) {
         workers.remove(left.worker());
+        arriving.remove(left.worker());
         work.leases().giveBack(left.worker());
         results.left(left.worker());
         supply();

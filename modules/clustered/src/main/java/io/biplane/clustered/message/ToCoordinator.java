@@ -2,8 +2,6 @@ package io.biplane.clustered.message;
 
 import akka.actor.typed.ActorRef;
 
-import io.biplane.testbed.runner.swarm.SwarmRun;
-
 import java.util.List;
 
 /** What the coordinator of a swarm hears. */
@@ -32,10 +30,14 @@ public interface ToCoordinator {
     }
 
     /**
-     * A run is over; told again until it is answered by {@link ToWorker.Kept}.
+     * A run is over, and this is a part of its result; see {@link ResultParts}. All are told in a
+     * row, and again until they are answered by {@link ToWorker.Kept}.
      *
      * @param order the swarm it belongs to
      * @param job its number there
+     * @param offset characters of the result before this part
+     * @param length those of the whole
      */
-    record Ended(String worker, String order, int job, SwarmRun run) implements Sent {}
+    record Ended(String worker, String order, int job, int offset, int length, String text)
+            implements Sent {}
 }

@@ -15,6 +15,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 
+import io.biplane.clustered.message.ResultParts;
 import io.biplane.clustered.message.ToCoordinator;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
@@ -146,8 +147,12 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
     private Behavior<ToWorker> tell(Spool.Place place) {
         boolean isIts = order.filter(known -> known.id().equals(place.order())).isPresent();
         if (isIts && runs.spool().has(place)) {
-            coordinator.tell(new ToCoordinator.Ended(
-                    part.name(), place.order(), place.job(), runs.spool().all().get(place)));
+            ResultParts.of(
+                            part.name(),
+                            place.order(),
+                            place.job(),
+                            runs.spool().all().get(place))
+                    .forEach(coordinator::tell);
         }
         return this;
     }

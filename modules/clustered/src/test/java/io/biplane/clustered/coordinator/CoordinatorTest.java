@@ -8,6 +8,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.clustered.lease.Leases;
+import io.biplane.clustered.message.ResultParts;
 import io.biplane.clustered.message.ToCoordinator;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -81,8 +83,8 @@ class CoordinatorTest {
             assertThat(next()).isEqualTo(new ToWorker.Lease("o1", JOBS.subList(0, 1)));
 
             SwarmRun run = SwarmRun.ranOut("a.yaml", 1);
-            to.tell(new ToCoordinator.Ended("w", "o1", 0, run));
-            to.tell(new ToCoordinator.Ended("w", "o1", 0, run));
+            ResultParts.of("w", "o1", 0, run).forEach(to::tell);
+            ResultParts.of("w", "o1", 0, run).forEach(to::tell);
             assertThat(next()).isEqualTo(new ToWorker.Kept("o1", 0));
             assertThat(next()).isEqualTo(new ToWorker.Lease("o1", JOBS.subList(2, 3)));
             assertThat(next()).isEqualTo(new ToWorker.Kept("o1", 0));
@@ -92,6 +94,27 @@ class CoordinatorTest {
             worker.getWhenTerminated().toCompletableFuture().join();
             coordinator.close();
         }
+    }
+
+    /** Seen to fail while a result was one message: it was dropped, and the swarm never ended. */
+    @Test
+    @Timeout(60)
+    void a_result_that_is_longer_than_a_message_arrives(@TempDir Path spool) throws Exception {
+        SwarmRun run =
+                SwarmRun.ranOut("x" + "\uD83D\uDE00".repeat(ClusterSystem.FRAME_BYTES_MAX / 2), 1);
+        Leases leases = new Leases(1, Set.of(0));
+        Kept kept = new Kept();
+        try (SwarmCoordinator coordinator = SwarmCoordinator.start(
+                ANY, new SwarmCoordinator.Work("build", ORDER, JOBS::get, leases), kept)) {
+            new SwarmWorker(
+                            new SwarmWorker.Settings(coordinator.address(), ANY, "build", 1, spool),
+                            (order, job, isOver) -> Optional.of(run),
+                            news -> {})
+                    .run(() -> !results.isEmpty());
+        }
+        assertThat(kept.runs.equals(List.of(run)))
+                .as("the result is the one that was made")
+                .isTrue();
     }
 
     /** An actor that is stuck keeps its system from ending, as was seen of Akka's own. */
@@ -120,8 +143,11 @@ class CoordinatorTest {
     }
 
     private final class Kept implements Results {
+        private final List<SwarmRun> runs = new CopyOnWriteArrayList<>();
+
         @Override
         public void ended(int job, SwarmRun run) {
+            runs.add(run);
             results.add(job);
         }
 
