@@ -1,5 +1,6 @@
 package io.biplane.storage.chronicle;
 
+import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.storage.file.EntryLog;
 import io.biplane.storage.file.FileCalls;
@@ -15,7 +16,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -25,10 +28,11 @@ import java.util.function.Function;
  *
  * <p>In a file, every change goes into a log first of all that lasts ({@link EntryLog}); what
  * {@link #force} covers survives the machine, the rest the process. The map answers reads. After
- * anything but a close in order it is made anew from the log. Its values carry checksums.
+ * anything but a close in order, and when it is found damaged, it is made anew from the log. Its
+ * values carry checksums.
  *
- * <p>An entry is only ever put under a key that is not there. A value too large for one segment of
- * the map is cut into pieces.
+ * <p>An entry is only ever put under a key that is not there, or over one of its length. A value
+ * too large for one segment of the map is cut into pieces.
  *
  * <p>The first byte of every key belongs to this class and is 0 when a caller gives or gets a key.
  *
@@ -115,6 +119,10 @@ public final class ChronicleEntries implements AutoCloseable {
         ChronicleMap<byte[], byte[]> map = MapMaking.make(
                 () -> builder(files.sizing()).createPersistedTo(files.map().toFile()));
         ChronicleEntries entries = new ChronicleEntries(map, Optional.of(files));
+        if (files.closedWithBytes().stream().anyMatch(bytes -> !entries.holds(bytes))) {
+            map.close();
+            return open(files.withoutMap());
+        }
         boolean begun = false;
         try {
             files.begin(entries.filling());
@@ -124,6 +132,20 @@ public final class ChronicleEntries implements AutoCloseable {
             if (!begun) {
                 entries.abandon();
             }
+        }
+    }
+
+    /** Whether each entry is found by its key and is what was put, and all have so many bytes. */
+    private boolean holds(long bytes) {
+        List<byte[]> keys = new ArrayList<>();
+        try {
+            forEach((key, unusedBytes) -> keys.add(key));
+            return keys.stream()
+                            .mapToLong(key -> (long) key.length + get(key).orElseThrow().length)
+                            .sum()
+                    == bytes;
+        } catch (RuntimeException damaged) {
+            return false; // the map fails in any way over lengths that are wrong
         }
     }
 
@@ -174,10 +196,10 @@ public final class ChronicleEntries implements AutoCloseable {
     /**
      * Stores a value under a key that is not there.
      *
-     * @return false when it does not fit; nothing is stored then
+     * @return false when it does not fit into the map or onto the disk; nothing is stored then
      */
     public boolean put(byte[] key, byte[] value) {
-        if (!putInMap(key, value)) {
+        if (files.isPresent() && !files.get().hasRoomFor(value.length) || !putInMap(key, value)) {
             return false;
         }
         if (files.isPresent()) {
@@ -185,6 +207,18 @@ public final class ChronicleEntries implements AutoCloseable {
             files.get().tidy(this::get);
         }
         return true;
+    }
+
+    /** Stores a short value in the place of one of its length, which takes no room in the map. */
+    public void overwrite(byte[] key, byte[] value) {
+        byte[] before = getOne(key);
+        Invariant.check(
+                before != null && before.length == value.length && putOne(key, value),
+                "a value has no place of its length");
+        if (files.isPresent()) {
+            files.get().overwrite(key, value);
+            files.get().tidy(this::get);
+        }
     }
 
     private boolean putInMap(byte[] key, byte[] value) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -21,6 +22,9 @@ import java.util.function.Function;
  * system wrote of it before a loss of power is a mixture of instants.
  */
 final class StoreFiles {
+    /** Of the disk, left for the tables and pages that a new entry may touch. Our choice. */
+    private static final long SPARE_BYTES = 16 << 20;
+
     private final Path directory;
     private final String name;
     private final FileCalls calls;
@@ -73,6 +77,26 @@ final class StoreFiles {
         return files;
     }
 
+    /** The same files with the map deleted, which was found damaged. */
+    StoreFiles withoutMap() throws IOException {
+        Files.delete(map());
+        return new StoreFiles(
+                directory, name, calls, lock, new FileState(found.sizing(), 0, false), true);
+    }
+
+    /** Bytes of keys and values that a map which was closed in order has to hold. */
+    OptionalLong closedWithBytes() {
+        return found.clean() ? OptionalLong.of(found.liveBytes()) : OptionalLong.empty();
+    }
+
+    /**
+     * The map's file is sparse, and a write to a page for which the disk has no room ends the JVM.
+     * A value goes to the log as well.
+     */
+    boolean hasRoomFor(int valueBytes) {
+        return calls.usableBytes(directory) >= 2L * valueBytes + SPARE_BYTES;
+    }
+
     Path map() {
         return map(directory, name);
     }
@@ -95,7 +119,7 @@ final class StoreFiles {
         }
     }
 
-    /** Whether the store was there and had not been closed in order. */
+    /** Whether the store was there and had not been closed in order, or its map was damaged. */
     boolean wasRecovered() {
         return wasRecovered;
     }
@@ -103,6 +127,10 @@ final class StoreFiles {
     void put(byte[] key, byte[] value) {
         log.put(key, value);
         liveBytes += key.length + value.length;
+    }
+
+    void overwrite(byte[] key, byte[] value) {
+        log.put(key, value);
     }
 
     void remove(byte[] key, int valueBytes) {

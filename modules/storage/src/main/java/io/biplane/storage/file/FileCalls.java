@@ -1,5 +1,6 @@
 package io.biplane.storage.file;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -26,6 +27,13 @@ public interface FileCalls extends AutoCloseable {
 
     /** Has the device keep which files the directory has. */
     void forceDirectory(Path directory) throws IOException;
+
+    /** Room for more in a directory; {@code Long.MAX_VALUE} if its file system does not tell. */
+    default long usableBytes(Path directory) {
+        File place = directory.toFile();
+        long usable = place.getUsableSpace();
+        return usable == 0 && place.getTotalSpace() == 0 ? Long.MAX_VALUE : usable;
+    }
 
     /** Closes what is open; writes nothing. */
     @Override

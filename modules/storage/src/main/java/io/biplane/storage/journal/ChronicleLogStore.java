@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Logs in a Chronicle Map, one entry a batch under a new key, never put over another. Entries by
- * the second byte of their keys:
+ * Logs in a Chronicle Map, one entry a batch under a new key. Entries by the second byte of their
+ * keys:
  *
  * <pre>
  *   n name            log number
@@ -25,9 +25,10 @@ import java.util.function.Consumer;
  *   m number version  highest sequence number and how far the log is deleted, at the last deletion
  * </pre>
  *
- * <p>The {@code m} entry of the next version is written before the one of the last is removed, and
- * batches are removed after both: killed at any instant, a deletion happened or did not, and the
- * highest sequence number is never forgotten. The index is rebuilt when the file is opened.
+ * <p>A log has its {@code m} entry before its first batch, so a deletion needs no room in a map
+ * that is full. It writes that entry and then removes batches: killed at any instant, a deletion
+ * happened or did not, and the highest sequence number is never forgotten. The index is rebuilt
+ * when the file is opened.
  */
 public final class ChronicleLogStore implements LogStore {
     private static final byte NAME = 'n';
@@ -159,7 +160,23 @@ public final class ChronicleLogStore implements LogStore {
             log = new Log(number, new LogIndex<>(0, 0), 0);
             logs.put(name, log);
         }
+        if (log.metaVersion == 0) {
+            storeMeta(log, name, 0);
+        }
         return log;
+    }
+
+    private void storeMeta(Log log, String name, long deletedTo) {
+        byte[] meta = ByteBuffer.allocate(16)
+                .putLong(log.index.highest())
+                .putLong(deletedTo)
+                .array();
+        if (log.metaVersion > 0) {
+            entries.overwrite(key(META, log.number, log.metaVersion), meta);
+        } else {
+            store(key(META, log.number, 1), meta, name);
+            log.metaVersion = 1;
+        }
     }
 
     private void store(byte[] key, byte[] value, String log) {
@@ -188,13 +205,7 @@ public final class ChronicleLogStore implements LogStore {
         if (to <= log.index.deletedTo()) {
             return;
         }
-        byte[] meta =
-                ByteBuffer.allocate(16).putLong(log.index.highest()).putLong(to).array();
-        store(key(META, log.number, log.metaVersion + 1), meta, name);
-        if (log.metaVersion > 0) {
-            entries.remove(key(META, log.number, log.metaVersion));
-        }
-        log.metaVersion++;
+        storeMeta(log, name, to);
         for (LogIndex.Entry<Long> dropped : log.index.deleteTo(to)) {
             entries.remove(key(BATCH, log.number, dropped.first()));
         }

@@ -5,6 +5,7 @@ import akka.dispatch.Futures;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
 import akka.japi.pf.ReceiveBuilder;
+import akka.persistence.SaveSnapshotFailure;
 import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
 import akka.persistence.SnapshotSelectionCriteria;
@@ -46,6 +47,9 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
     private final PluginStore<SnapshotVault> store;
     private final GroupCommit commits;
     private final boolean onlyOne;
+
+    /** Of the last saving that failed, as Akka holds it. */
+    private Optional<SnapshotMetadata> failed = Optional.empty();
 
     @TraceName("snapshot-store.sync-ended")
     private record SyncEnded(Disk.SyncOutcome outcome) {}
@@ -100,6 +104,9 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
         return ReceiveBuilder.create()
                 .match(SyncEnded.class, ended -> commits.onSyncEnded(ended.outcome()))
                 .match(PluginStore.Ended.class, store::onEnded)
+                .match(
+                        SaveSnapshotFailure.class,
+                        failure -> failed = Optional.of(failure.metadata()))
                 .build()
                 .onMessage();
     }
@@ -159,9 +166,19 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
                 .orElse(metadata.timestamp());
     }
 
-    /** A timestamp of 0 in {@code metadata} means any. */
+    /**
+     * A timestamp of 0 in {@code metadata} means any.
+     *
+     * <p>Akka cleans up behind a saving that has failed or was late, and that is not done: what is
+     * stored under its number is whole, and may be the only copy of events that are deleted.
+     */
     @Override
+    @SuppressWarnings("ReferenceEquality") // an application may ask for an equal one
     public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+        if (failed.filter(last -> last == metadata).isPresent()) {
+            failed = Optional.empty();
+            return Futures.successful(null);
+        }
         long number = metadata.sequenceNr();
         boolean anyTime = metadata.timestamp() == 0;
         return doDeleteAsync(

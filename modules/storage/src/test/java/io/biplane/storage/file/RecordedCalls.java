@@ -27,6 +27,8 @@ public final class RecordedCalls implements FileCalls {
     /** Which call fails, counted from 0. */
     private int failing = -1;
 
+    private volatile long usableBytes = Long.MAX_VALUE;
+
     private sealed interface Call {}
 
     private record Write(String file, long at, byte[] bytes) implements Call {}
@@ -54,6 +56,16 @@ public final class RecordedCalls implements FileCalls {
 
     private static String name(Path file) {
         return file.getFileName().toString();
+    }
+
+    /** Says from now on that the disk has so much room. */
+    public void leave(long bytes) {
+        usableBytes = bytes;
+    }
+
+    @Override
+    public long usableBytes(Path directory) {
+        return usableBytes;
     }
 
     /** Calls so far. */

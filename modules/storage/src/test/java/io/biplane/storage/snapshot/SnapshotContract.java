@@ -241,4 +241,16 @@ abstract class SnapshotContract<W extends Plugins> {
         assertThat(load(LATEST)).isEqualTo("30@300=thirty");
         assertThat(load(SnapshotSelectionCriteria.create(29, ANY))).isEqualTo("none");
     }
+
+    /** Akka asks for a deletion behind each failure. */
+    @Test
+    void when_aSavingFails_then_theSnapshotOfThatNumberStays() {
+        save(10, 100, "ten");
+
+        assertThat(saving(at(10, 0), new Object()))
+                .hasOnlyElementsOfType(SaveSnapshotFailure.class)
+                .hasSize(1);
+
+        assertThat(load(LATEST)).isEqualTo("10@100=ten");
+    }
 }

@@ -1,0 +1,63 @@
+package io.biplane.storage.chronicle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.biplane.storage.file.RecordedCalls;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Entries in files, on a disk that is not as it should be. */
+class ChronicleEntriesTest {
+    private static final ChronicleSizing SMALL = new ChronicleSizing(1_000, 16, 16, 1);
+    private static final byte[] KEY = "\0the-key".getBytes(ISO_8859_1);
+    private static final byte[] VALUE = "the-value".getBytes(ISO_8859_1);
+
+    @TempDir
+    Path directory;
+
+    /** The first byte of a key says whether it is an entry's or a piece's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\0the-key", "the-key", "the-value"})
+    void when_aClosedMapIsDamaged_then_itIsMadeAnewFromTheLog(String place) throws IOException {
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            entries.put(KEY, VALUE);
+        }
+        Path map = directory.resolve("s.map");
+        byte[] bytes = Files.readAllBytes(map);
+        bytes[new String(bytes, ISO_8859_1).indexOf(place)] ^= 2;
+        Files.write(map, bytes);
+
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            List<byte[]> keys = new ArrayList<>();
+            entries.forEach((key, unusedBytes) -> keys.add(key));
+            assertThat(keys).containsExactly(KEY);
+            assertThat(entries.get(KEY)).contains(VALUE);
+        }
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            assertThat(entries.wasRecovered()).isFalse();
+        }
+    }
+
+    @Test
+    void when_theDiskIsNearlyFull_then_nothingIsPutUntilThereIsRoom() throws IOException {
+        RecordedCalls calls = RecordedCalls.from(directory);
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL, "", calls)) {
+            calls.leave(1 << 20);
+            assertThat(entries.put(KEY, VALUE)).isFalse();
+            assertThat(entries.get(KEY)).isEmpty();
+            calls.leave(1 << 30);
+            assertThat(entries.put(KEY, VALUE)).isTrue();
+        }
+    }
+}
