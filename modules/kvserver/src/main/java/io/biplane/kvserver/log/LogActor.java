@@ -3,9 +3,12 @@ package io.biplane.kvserver.log;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.TypedActorContext;
+import akka.persistence.typed.DeleteEventsFailed;
+import akka.persistence.typed.DeleteSnapshotsFailed;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.SnapshotAdapter;
+import akka.persistence.typed.SnapshotFailed;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
@@ -16,6 +19,7 @@ import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.storage.commit.SyncFailedException;
 
 import java.util.List;
 
@@ -121,7 +125,21 @@ public final class LogActor extends EventSourcedBehavior<LogActor.Command, LogEv
                 .onSignal(
                         RecoveryCompleted.instance(),
                         state -> replica.tell(new Recovered(state.contents())))
+                .onSignal(SnapshotFailed.class, (state, failed) -> requireSynced(failed.failure()))
+                .onSignal(
+                        DeleteSnapshotsFailed.class,
+                        (state, failed) -> requireSynced(failed.failure()))
+                .onSignal(
+                        DeleteEventsFailed.class,
+                        (state, failed) -> requireSynced(failed.failure()))
                 .build();
+    }
+
+    /** A store whose sync has failed takes nothing more: no journal would be cut again. */
+    private static void requireSynced(Throwable failure) {
+        if (failure instanceof SyncFailedException) {
+            throw new DiskFailure("the journal cannot be cut", failure);
+        }
     }
 
     @Override

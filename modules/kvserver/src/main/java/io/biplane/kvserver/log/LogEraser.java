@@ -34,8 +34,8 @@ public final class LogEraser {
     /**
      * Erases the log named {@code name}.
      *
-     * @param syncEngine makes durable that the log's replica has left; when that fails the log
-     *     stays, for a later eraser
+     * @param syncEngine makes durable that the log's replica has left; when that fails, or a
+     *     deletion does, the log stays for a later eraser
      * @param onErased called when nothing of it is left, durably
      */
     public static Behavior<Command> create(
@@ -43,8 +43,7 @@ public final class LogEraser {
         return Behaviors.setup(context -> {
             ActorRef<Command> self = context.getSelf();
             syncEngine.accept(outcome -> self.tell(new EngineSynced(outcome)));
-            Props deleting = Props.create(
-                    Deleting.class, () -> new Deleting(name, () -> self.tell(Done.INSTANCE)));
+            Props deleting = Props.create(Deleting.class, () -> new Deleting(name, self));
             return Behaviors.receive(Command.class)
                     .onMessage(EngineSynced.class, synced -> {
                         if (synced.outcome() != Disk.SyncOutcome.SYNCED) {
@@ -57,6 +56,7 @@ public final class LogEraser {
                         onErased.run();
                         return Behaviors.stopped();
                     })
+                    .onMessageEquals(Failed.INSTANCE, Behaviors::stopped)
                     .build();
         });
     }
@@ -72,14 +72,20 @@ public final class LogEraser {
         INSTANCE
     }
 
+    @TraceName("log-eraser.failed")
+    private enum Failed implements Command {
+        INSTANCE
+    }
+
+    /** Throws nothing: it would be started again at once, and fail again. */
     private static final class Deleting extends AbstractPersistentActor {
         private final String name;
-        private final Runnable onDone;
+        private final ActorRef<Command> eraser;
         private int outstanding = 2;
 
-        Deleting(String name, Runnable onDone) {
+        Deleting(String name, ActorRef<Command> eraser) {
             this.name = name;
-            this.onDone = onDone;
+            this.eraser = eraser;
         }
 
         @Override
@@ -107,21 +113,21 @@ public final class LogEraser {
             return receiveBuilder()
                     .match(DeleteMessagesSuccess.class, done -> onDeleted())
                     .match(DeleteSnapshotsSuccess.class, done -> onDeleted())
-                    .match(DeleteMessagesFailure.class, failed -> fail(failed.cause()))
-                    .match(DeleteSnapshotsFailure.class, failed -> fail(failed.cause()))
+                    .match(DeleteMessagesFailure.class, failed -> end(Failed.INSTANCE))
+                    .match(DeleteSnapshotsFailure.class, failed -> end(Failed.INSTANCE))
                     .build();
         }
 
         private void onDeleted() {
             outstanding--;
             if (outstanding == 0) {
-                onDone.run();
-                getContext().stop(getSelf());
+                end(Done.INSTANCE);
             }
         }
 
-        private void fail(Throwable cause) {
-            throw new DiskFailure("the journal of " + name + " cannot be deleted", cause);
+        private void end(Command outcome) {
+            eraser.tell(outcome);
+            getContext().stop(getSelf());
         }
     }
 }
