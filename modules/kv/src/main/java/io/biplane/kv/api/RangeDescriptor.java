@@ -41,6 +41,12 @@ public record RangeDescriptor(
                 .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
     }
 
+    /** Whether the node has a replica that votes, in either half of a joint configuration. */
+    public boolean hasVoterOn(NodeId node) {
+        return replicas.stream()
+                .anyMatch(replica -> replica.isVoter() && replica.node().equals(node));
+    }
+
     /** Whether one replica alone votes: it has nobody to give lease or leadership to. */
     public boolean hasOneVoter() {
         return replicas.stream().filter(ReplicaDescriptor::isVoter).count() == 1;

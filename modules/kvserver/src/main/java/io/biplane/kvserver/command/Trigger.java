@@ -98,7 +98,7 @@ public sealed interface Trigger {
 
         @Override
         public boolean isAllowed(Metadata at, int proposer) {
-            return follows(at.lease(), proposer) && at.descriptor().isOn(lease.holder());
+            return follows(at.lease(), proposer) && at.descriptor().hasVoterOn(lease.holder());
         }
 
         /**
@@ -154,7 +154,8 @@ public sealed interface Trigger {
         public boolean isAllowed(Metadata at, int proposer) {
             boolean isNext = descriptor.generation() == at.descriptor().generation() + 1;
             return isNext
-                    && (at.lease().isEmpty() || descriptor.isOn(at.lease().get().holder()));
+                    && (at.lease().isEmpty()
+                            || descriptor.hasVoterOn(at.lease().get().holder()));
         }
 
         @Override

@@ -279,7 +279,10 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         long gridNanos = setup.timings().supportCheckNanos();
         long waitNanos = Math.max(
                 expires.max(graceUntil).wallNanos() - setup.clock().peek().wallNanos(), 0);
-        long atNanos = setup.services().monotonicNanos() + waitNanos;
+        // A longer wait comes of a clock that is behind, and that may be set meanwhile.
+        long waitNanosMax =
+                setup.timings().supportNanos() + setup.timings().supportHeartbeatNanos();
+        long atNanos = setup.services().monotonicNanos() + Math.min(waitNanos, waitNanosMax);
         long onGridNanos = Buggify.at(BuggifyPoint.SUPPORT_WITHDRAWN_AT_ONCE)
                 ? atNanos + 1
                 : (atNanos / gridNanos + 1) * gridNanos;

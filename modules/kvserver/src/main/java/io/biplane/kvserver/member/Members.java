@@ -26,6 +26,7 @@ public final class Members {
         List<ReplicaId> voters = new ArrayList<>();
         List<ReplicaId> outgoing = new ArrayList<>();
         List<ReplicaId> learners = new ArrayList<>();
+        List<ReplicaId> demoted = new ArrayList<>();
         boolean joint = false;
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             ReplicaId id = ReplicaId.of(replica.replicaId());
@@ -40,12 +41,13 @@ public final class Members {
                 }
                 case VOTER_OUTGOING -> {
                     outgoing.add(id);
+                    demoted.add(id);
                     joint = true;
                 }
                 case LEARNER -> learners.add(id);
             }
         }
-        return new Configuration(voters, joint ? outgoing : List.of(), learners, List.of(), false);
+        return new Configuration(voters, joint ? outgoing : List.of(), learners, demoted, false);
     }
 
     /** The replica a node has in the range. */
@@ -106,21 +108,33 @@ public final class Members {
 
     /** With the learner on {@code node} a voter. */
     public static RangeDescriptor promoted(RangeDescriptor descriptor, NodeId node) {
+        return retyped(descriptor, node, ReplicaDescriptor.Type.VOTER);
+    }
+
+    /** With the voter on {@code node} a learner. */
+    public static RangeDescriptor demoted(RangeDescriptor descriptor, NodeId node) {
+        return retyped(descriptor, node, ReplicaDescriptor.Type.LEARNER);
+    }
+
+    private static RangeDescriptor retyped(
+            RangeDescriptor descriptor, NodeId node, ReplicaDescriptor.Type type) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             boolean isIt = replica.node().equals(node);
-            replicas.add(isIt ? retyped(replica, ReplicaDescriptor.Type.VOTER) : replica);
+            replicas.add(isIt ? retyped(replica, type) : replica);
         }
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
 
-    /** Behind the joint step: incoming replicas are voters, outgoing ones are gone. */
+    /** Behind the joint step: incoming replicas are voters, outgoing ones learners. */
     public static RangeDescriptor left(RangeDescriptor descriptor) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             if (replica.type() == ReplicaDescriptor.Type.VOTER_INCOMING) {
                 replicas.add(retyped(replica, ReplicaDescriptor.Type.VOTER));
-            } else if (replica.type() != ReplicaDescriptor.Type.VOTER_OUTGOING) {
+            } else if (replica.type() == ReplicaDescriptor.Type.VOTER_OUTGOING) {
+                replicas.add(retyped(replica, ReplicaDescriptor.Type.LEARNER));
+            } else {
                 replicas.add(replica);
             }
         }
@@ -149,9 +163,8 @@ public final class Members {
             }
             steps.add(
                     switch (replica.type()) {
-                        case LEARNER -> MembershipChange.addLearner(id);
+                        case LEARNER, VOTER_OUTGOING -> MembershipChange.addLearner(id);
                         case VOTER, VOTER_INCOMING -> MembershipChange.addVoter(id);
-                        case VOTER_OUTGOING -> MembershipChange.remove(id);
                     });
         }
         for (ReplicaDescriptor replica : from.replicas()) {

@@ -155,8 +155,15 @@ public final class Proposals {
         lastLeaseIndex = Math.max(lastLeaseIndex, leaseIndex);
         // A change of the lease has no lease index, and no latch.
         take(command -> command.leaseSequence() < leaseSequence
-                        || command.leaseIndex() <= leaseIndex)
+                        || (command.leaseIndex() <= leaseIndex
+                                && !beginsLeaseAfter(command, leaseSequence)))
                 .forEach(Waiter::onUnknown);
+    }
+
+    /** A holder that has given its lease up cannot hand it over a second time. */
+    private static boolean beginsLeaseAfter(ReplicatedCommand command, long leaseSequence) {
+        return command.trigger() instanceof Trigger.NewLease next
+                && next.lease().sequence() > leaseSequence;
     }
 
     /** Forgets everything, though it may still take effect: for a replica that serves no more. */

@@ -22,6 +22,7 @@ import io.biplane.kvserver.lease.LeaseStatus;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogContents;
 import io.biplane.kvserver.member.Members;
+import io.biplane.kvserver.member.ReplicationLag;
 import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.raft.ReplicaId;
@@ -54,6 +55,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     private final Leasing leasing;
     private final Proposer proposer;
     private final Requests requests;
+    private final ReplicationLag lag;
     private final LeaseMoves leaseMoves;
     private final MemberChanger changer;
     private final Truncation truncation;
@@ -70,10 +72,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     /** Present once this replica has left its range: ids below are settled. */
     private Optional<Long> leftBelow = Optional.empty();
 
-    /**
-     * Whether the store has been told that this replica has left its range; then nothing is done
-     * any more.
-     */
+    /** Whether the store has been told that this replica has left; then nothing is done. */
     private boolean gone;
 
     private ActiveReplica(
@@ -85,8 +84,9 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         this.leasing = new Leasing(context, group, startUp);
         this.proposer = new Proposer(context, group);
         this.requests = new Requests(context, group, leasing, this, later.read());
-        this.leaseMoves = new LeaseMoves(context, group, leasing, this::proposeLease);
-        this.changer = new MemberChanger(context, group, new ChangeHost(), later.lookAgain());
+        this.lag = new ReplicationLag(group.core(), context.nowNanos());
+        this.leaseMoves = new LeaseMoves(context, group, leasing, lag, this::proposeLease);
+        this.changer = new MemberChanger(context, group, lag, new ChangeHost(), later.lookAgain());
         this.truncation = new Truncation(context, group, later.engineSynced());
         this.reporter = new Reporter(context, group, leasing);
     }
@@ -385,10 +385,10 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             return;
         }
         truncation.onApplied(entries);
+        lag.observe(context.nowNanos());
         changer.look(context.nowNanos());
         if (core().isLeader() && !leasing.holds()) {
-            leaseMoves.look(); // the first entry of its own term tells a new leader where the lease
-            // is
+            leaseMoves.look(); // its own term's first entry tells a new leader where the lease is
         }
         requests.resume();
     }

@@ -15,10 +15,10 @@ import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.lease.LeaseStatus;
 import io.biplane.kvserver.liveness.LivenessRecord;
 import io.biplane.kvserver.member.Members;
+import io.biplane.kvserver.member.ReplicationLag;
 import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.core.RaftCore;
-import io.biplane.raft.port.RaftStatus;
 
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +39,7 @@ final class LeaseMoves {
     private final RaftDriver group;
     private final Leasing leasing;
     private final LeaseProposer proposer;
+    private final ReplicationLag lag;
 
     /** Sequence of the last lease seen applied; 0 before the first. Never falls. */
     private long seenSequence;
@@ -52,10 +53,16 @@ final class LeaseMoves {
     /** No epoch bump or heartbeat is asked for again before this instant. */
     private long askAgainAtNanos = Long.MIN_VALUE;
 
-    LeaseMoves(ReplicaContext context, RaftDriver group, Leasing leasing, LeaseProposer proposer) {
+    LeaseMoves(
+            ReplicaContext context,
+            RaftDriver group,
+            Leasing leasing,
+            ReplicationLag lag,
+            LeaseProposer proposer) {
         this.context = context;
         this.group = group;
         this.leasing = leasing;
+        this.lag = lag;
         this.proposer = proposer;
         this.seenSequence = leasing.lease().map(Lease::sequence).orElse(0L);
     }
@@ -69,6 +76,7 @@ final class LeaseMoves {
         boolean wasMine = leasing.isHandingOver();
         seenSequence = lease.sequence();
         leasing.onLease();
+        lag.restart(context.nowNanos());
         isProposing = false;
         giveUpAtNanos = Long.MAX_VALUE;
         if (!isNews) {
@@ -297,19 +305,11 @@ final class LeaseMoves {
         if (target.isEmpty() || !Members.mayBeGivenTheLease(target.get())) {
             return Optional.of("no voter that stays on " + to);
         }
-        if (group.core().isLeader()
-                && !status().isCaughtUp(ReplicaId.of(target.get().replicaId()), LAG_ALLOWED)) {
+        if (group.core().isLeader() && !lag.isSmall(target.get(), context.nowNanos())) {
             return Optional.of("the replica on " + to + " lags");
         }
         return Optional.empty();
     }
-
-    private RaftStatus status() {
-        return group.core().status();
-    }
-
-    /** Entries a follower may lack and still be handed something: what is in flight. Our choice. */
-    static final long LAG_ALLOWED = 64;
 
     /**
      * A leader without the lease hands leadership to whoever holds it and has everything that is
@@ -317,6 +317,9 @@ final class LeaseMoves {
      * proposals for as long as a transfer may take, the next lease among them. A draining node does
      * not wait for that. Source: CockroachDB,
      * {@code shouldTransferRaftLeadershipToLeaseholderLocked}.
+     *
+     * <p>A distant holder never has everything while clients write, and only a leader renews a
+     * lease. So it is enough that it keeps up.
      */
     private void followLease() {
         if (leasing.status() != LeaseStatus.VALID || leasing.isHandingOver()) {
@@ -325,9 +328,10 @@ final class LeaseMoves {
         NodeId holder = leasing.lease().orElseThrow().holder();
         if (!holder.equals(context.self()) && obstacle(holder).isEmpty()) {
             RangeDescriptor descriptor = group.state().orElseThrow().descriptor();
-            long replica = Members.on(descriptor, holder).orElseThrow().replicaId();
+            ReplicaDescriptor replica = Members.on(descriptor, holder).orElseThrow();
             if (context.isDraining(context.self())
-                    || status().isCaughtUp(ReplicaId.of(replica), 0)) {
+                    || lag.isNone(replica)
+                    || lag.keepsUp(replica, context.nowNanos())) {
                 order(holder);
             }
         }

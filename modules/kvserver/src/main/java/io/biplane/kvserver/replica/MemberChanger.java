@@ -5,6 +5,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.member.Members;
+import io.biplane.kvserver.member.ReplicationLag;
 import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.ReplicaId;
@@ -17,9 +18,12 @@ import java.util.Optional;
  * Moves a range's replicas, one step a time, on the leaseholder that leads.
  *
  * <pre>
- *   add n4, remove n2:   n1 n2 n3 ─► n1 n2 n3 n4L ─► (snapshot, log) ─► n1 n2- n3 n4+ ─► n1 n3 n4
- *   what is found        learner added               learner caught up  joint            left
+ *   add n4, remove n2:  n1 n2 n3 ─► n1 n2 n3 n4L ─► n1 n2- n3 n4+ ─► n1 n2L n3 n4 ─► n1 n3 n4
+ *   what is found                   it catches up   joint            left            removed
  * </pre>
+ *
+ * <p>A voter leaves as a learner. One that is removed erases itself, and those that have not learnt
+ * of that would still need its vote (docs/decisions/0372).
  *
  * <p>A step that this replica itself would leave by is not taken: the lease goes to a member that
  * stays, leadership after it, and the store there finishes what it finds half done. A lease whose
@@ -57,6 +61,7 @@ final class MemberChanger {
 
     private final ReplicaContext context;
     private final RaftDriver group;
+    private final ReplicationLag lag;
     private final Host host;
     private final QuorumProbe probe = new QuorumProbe();
     /** Has the replica look again, in a turn of its own. */
@@ -83,9 +88,15 @@ final class MemberChanger {
      */
     private long giveUpAtNanos;
 
-    MemberChanger(ReplicaContext context, RaftDriver group, Host host, Runnable lookAgain) {
+    MemberChanger(
+            ReplicaContext context,
+            RaftDriver group,
+            ReplicationLag lag,
+            Host host,
+            Runnable lookAgain) {
         this.context = context;
         this.group = group;
+        this.lag = lag;
         this.host = host;
         this.lookAgain = lookAgain;
     }
@@ -181,7 +192,7 @@ final class MemberChanger {
         } else if (wanted.add().isPresent() && !isVoter(now, wanted.add().get())) {
             advanceLearner(now, wanted, wanted.add().get());
         } else if (wanted.remove().isPresent() && now.isOn(wanted.remove().get())) {
-            RangeDescriptor next = Members.without(now, wanted.remove().get());
+            RangeDescriptor next = Members.demoted(now, wanted.remove().get());
             if (probe.hasQuorumOf(next)) {
                 propose(next);
             }
@@ -195,9 +206,7 @@ final class MemberChanger {
         Optional<ReplicaDescriptor> learner = Members.on(now, incoming);
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
-        } else if (group.core()
-                .status()
-                .isCaughtUp(ReplicaId.of(learner.get().replicaId()), LeaseMoves.LAG_ALLOWED)) {
+        } else if (lag.isSmall(learner.get(), context.nowNanos())) {
             boolean swaps = wanted.remove().filter(now::isOn).isPresent();
             propose(
                     swaps
@@ -206,7 +215,7 @@ final class MemberChanger {
         }
     }
 
-    /** A learner some earlier change has left behind. */
+    /** A learner that has been a voter, or that some earlier change has left behind. */
     private static Optional<NodeId> strayLearner(
             RangeDescriptor now, Replica.ChangeReplicas wanted) {
         return now.replicas().stream()
@@ -229,9 +238,7 @@ final class MemberChanger {
     private void makeWay(RangeDescriptor next) {
         next.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
-                .filter(replica -> group.core()
-                        .status()
-                        .isCaughtUp(ReplicaId.of(replica.replicaId()), LeaseMoves.LAG_ALLOWED))
+                .filter(replica -> lag.isSmall(replica, context.nowNanos()))
                 .map(ReplicaDescriptor::node)
                 .filter(node -> context.isLive(node) && !context.isDraining(node))
                 .findFirst()
@@ -239,7 +246,7 @@ final class MemberChanger {
     }
 
     private void propose(RangeDescriptor next) {
-        if (!next.isOn(context.self())) {
+        if (!next.hasVoterOn(context.self())) {
             makeWay(next);
             return;
         }

@@ -190,7 +190,7 @@ final class RaftDriver {
         return state.isPresent()
                 && !hasLiveLeader()
                 && state.get().descriptor().replicas().stream()
-                        .filter(replica -> isLive(replica.node()))
+                        .filter(replica -> replica.isVoter() && isLive(replica.node()))
                         .findFirst()
                         .filter(replica -> replica.node().equals(context.self()))
                         .isPresent();

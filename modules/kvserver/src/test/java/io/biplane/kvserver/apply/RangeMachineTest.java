@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rules of application, one row a case, and that applying again after a loss gives the same.
@@ -216,5 +217,25 @@ class RangeMachineTest {
     void when_anEntryIsLeftOut_then_itIsAViolation() {
         assertThatThrownBy(() -> applyOne(machine(true), 12, EmptyPayload.INSTANCE))
                 .isInstanceOf(InvariantViolation.class);
+    }
+
+    /** A learner cannot lead, so it could not renew a lease. */
+    @Test
+    void when_aLearnerWouldHaveTheLease_then_theCommandIsRefused() {
+        RangeMachine machine = machine(true);
+        applyOne(machine, 11, command(0, 0, new Trigger.NewLease(lease(1, 1, 10)), ""));
+        Trigger holder = new Trigger.NewDescriptor(Members.demoted(DESCRIPTOR, new NodeId(1)));
+        Trigger other = new Trigger.NewDescriptor(Members.demoted(DESCRIPTOR, new NodeId(2)));
+
+        assertThat(Stream.of(
+                                applyOne(machine, 12, command(1, 1, holder, "")),
+                                applyOne(machine, 13, command(1, 2, other, "")),
+                                applyOne(
+                                        machine,
+                                        14,
+                                        command(1, 0, new Trigger.NewLease(lease(2, 2, 16)), "")))
+                        .map(AppliedEntry::outcome))
+                .containsExactly(
+                        ApplyOutcome.REFUSED, ApplyOutcome.EFFECTIVE, ApplyOutcome.REFUSED);
     }
 }

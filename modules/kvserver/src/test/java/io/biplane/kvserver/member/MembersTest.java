@@ -8,6 +8,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.raft.ReplicaId;
 import io.biplane.raft.membership.Configuration;
 import io.biplane.raft.membership.ConfigurationChanger;
 import io.biplane.raft.membership.MembershipChange;
@@ -48,8 +49,10 @@ class MembersTest {
         RangeDescriptor learner = step(THREE, Members.withLearner(THREE, four));
         RangeDescriptor joint = step(learner, Members.joint(learner, four, two));
         RangeDescriptor left = step(joint, Members.left(joint));
-        assertThat(left.replicas()).containsExactly(voter(1, 1), voter(3, 3), voter(4, 4));
-        assertThat(left.nextReplicaId()).isEqualTo(5);
+        assertThat(Members.configuration(left).learners()).containsExactly(ReplicaId.of(2));
+        RangeDescriptor removed = step(left, Members.without(left, two));
+        assertThat(removed.replicas()).containsExactly(voter(1, 1), voter(3, 3), voter(4, 4));
+        assertThat(removed.nextReplicaId()).isEqualTo(5);
     }
 
     @Test
@@ -58,7 +61,9 @@ class MembersTest {
         RangeDescriptor learner = step(THREE, Members.withLearner(THREE, four));
         RangeDescriptor promoted = step(learner, Members.promoted(learner, four));
         assertThat(Members.configuration(promoted).voters()).hasSize(4);
-        RangeDescriptor removed = step(promoted, Members.without(promoted, new NodeId(1)));
+        RangeDescriptor demoted = step(promoted, Members.demoted(promoted, new NodeId(1)));
+        assertThat(Members.configuration(demoted).voters()).hasSize(3);
+        RangeDescriptor removed = step(demoted, Members.without(demoted, new NodeId(1)));
         assertThat(removed.isOn(new NodeId(1))).isFalse();
         step(learner, Members.without(learner, four));
     }

@@ -3,6 +3,9 @@ package io.biplane.kvserver.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
@@ -22,6 +25,10 @@ class ProposalsTest {
     private final List<String> told = new ArrayList<>();
 
     private ReplicatedCommand add(String name, long nowNanos) {
+        return add(name, Trigger.None.INSTANCE, nowNanos);
+    }
+
+    private ReplicatedCommand add(String name, Trigger trigger, long nowNanos) {
         Proposals.Waiter waiter = new Proposals.Waiter() {
             @Override
             public void onEffect(long index) {
@@ -39,11 +46,7 @@ class ProposalsTest {
             }
         };
         return proposals.add(
-                7,
-                20,
-                WriteBatch.EMPTY,
-                Trigger.None.INSTANCE,
-                new Proposals.Proposing(waiter, nowNanos));
+                7, 20, WriteBatch.EMPTY, trigger, new Proposals.Proposing(waiter, nowNanos));
     }
 
     private List<ReplicatedCommand> applied(ReplicatedCommand command, ApplyOutcome outcome) {
@@ -110,5 +113,18 @@ class ProposalsTest {
                 7, 0, WriteBatch.EMPTY, Trigger.None.INSTANCE, new Proposals.Proposing(null, 0));
         assertThat(applied(theirs, ApplyOutcome.EFFECTIVE)).isEmpty();
         assertThat(told).isEmpty();
+    }
+
+    /** Its holder has given the lease up; an outgoing voter could never take it again. */
+    @Test
+    void when_aSnapshotHasTheLeaseThatIsHandedOver_then_theHandOverGoesOn() {
+        Lease next =
+                new Lease(LeaseKind.EPOCH, new NodeId(2), 8, Timestamp.ZERO, Timestamp.ZERO, 1);
+        ReplicatedCommand handOver = add("a", new Trigger.NewLease(next), 0);
+
+        proposals.onSnapshot(7, 30);
+        assertThat(proposals.all(0)).containsExactly(handOver);
+        proposals.onSnapshot(8, 30);
+        assertThat(told).containsExactly("a unknown");
     }
 }
