@@ -187,7 +187,10 @@ public final class VersionStatements {
                 });
     }
 
-    /** Writes the version unless somebody else has, and takes the hold on downgrades back. */
+    /**
+     * Writes the version and takes the hold on downgrades back, unless somebody else has: a hold
+     * may be new by now.
+     */
     private static Promise<ControlReply> write(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
         TenantId tenant = context.server().tenant();
@@ -198,18 +201,20 @@ public final class VersionStatements {
                             ClusterVersion now = values.get(0)
                                     .map(bytes -> ClusterVersion.parse(RowCodec.decodeOne(bytes)))
                                     .orElse(from);
-                            if (to.isAtLeast(now)) {
+                            if (!now.isAtLeast(to)) {
                                 transaction.put(key, RowCodec.encode(to.toString()));
                                 transaction.delete(SystemTables.setting(
                                         tenant, SettingNames.PRESERVE_DOWNGRADE));
                             }
-                            return true;
+                            return to.isAtLeast(now);
                         }))
-                .map(done -> {
-                    context.server()
-                            .services()
-                            .emit(new SqlServerChange.VersionFinalized(
-                                    context.server().name(), to));
+                .map(isInForce -> {
+                    if (isInForce) {
+                        context.server()
+                                .services()
+                                .emit(new SqlServerChange.VersionFinalized(
+                                        context.server().name(), to));
+                    }
                     return ControlReply.Done.DONE;
                 });
     }

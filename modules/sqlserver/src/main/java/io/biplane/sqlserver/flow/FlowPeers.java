@@ -75,8 +75,9 @@ public final class FlowPeers {
         silent.remove(node);
     }
 
-    /** The node's process or its server is not there. */
+    /** The node's process or its server is not there. That the next one serves may not be heard. */
     public void lost(NodeId node) {
+        draining.remove(node);
         owing.remove(node);
         silent.add(node);
     }

@@ -44,9 +44,13 @@ public final class FlowProtocol {
     @TraceName("flow.ping")
     public record Ping(NodeId from) implements ToServer {}
 
-    /** I am. */
+    /**
+     * I am.
+     *
+     * @param upNanos for how long: what was sent before may have ended with another server
+     */
     @TraceName("flow.pong")
-    public record Pong(NodeId from) implements ToServer {}
+    public record Pong(NodeId from, long upNanos) implements ToServer {}
 
     /** The system virtual cluster's server on that node drains, or serves again. */
     @TraceName("flow.gossip")

@@ -45,6 +45,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
 
     private final TimerScheduler<Command> timers;
     private final Setup setup;
+    private final long startedAtNanos;
     private final TreeMap<FlowName, ActorRef<FlowWorker.Command>> workers = new TreeMap<>();
     private final TreeMap<Long, Sent> sent = new TreeMap<>();
     /** Whether new flows are refused, which a drain begins and nothing ends. */
@@ -85,7 +86,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
     }
 
     /** Work given out. */
-    private record Sent(NodeId node, ActorRef<FlowProtocol.ToGateway> replyTo) {}
+    private record Sent(NodeId node, ActorRef<FlowProtocol.ToGateway> replyTo, long atNanos) {}
 
     /** A flow of another node. */
     private record FlowName(NodeId gateway, long flow) implements Comparable<FlowName> {
@@ -130,6 +131,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         super(context);
         this.timers = timers;
         this.setup = setup;
+        this.startedAtNanos = setup.services().monotonicNanos();
         setup.services().transport().bind(setup.service(), context.getSelf());
         setup.services()
                 .transport()
@@ -242,7 +244,9 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
     // ------------------------------------------------------------------ work given out
 
     private Behavior<Command> onOpen(Open open) {
-        sent.put(open.flow(), new Sent(open.node(), open.replyTo()));
+        sent.put(
+                open.flow(),
+                new Sent(open.node(), open.replyTo(), setup.services().monotonicNanos()));
         send(
                 open.node(),
                 new FlowProtocol.Setup(
@@ -274,6 +278,18 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         }
     }
 
+    /** The same of work given before an instant, which the node may have all the same. */
+    private void cancelGivenBefore(long nanos, NodeId node, String reason) {
+        for (long flow : new ArrayList<>(sent.keySet())) {
+            Sent work = sent.get(flow);
+            if (work.node().equals(node) && work.atNanos() < nanos) {
+                sent.remove(flow);
+                send(node, new FlowProtocol.Cancel(flow, setup.self()));
+                work.replyTo().tell(new FlowProtocol.Failed(flow, lost(reason)));
+            }
+        }
+    }
+
     private static SqlError lost(String reason) {
         return SqlError.of(SqlState.INTERNAL_CONNECTION_FAILURE, reason);
     }
@@ -281,12 +297,18 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
     // ------------------------------------------------------------------ who is there
 
     private Behavior<Command> onPing(FlowProtocol.Ping ping) {
-        send(ping.from(), new FlowProtocol.Pong(setup.self()));
+        long upNanos = setup.services().monotonicNanos() - startedAtNanos;
+        send(ping.from(), new FlowProtocol.Pong(setup.self(), upNanos));
         return this;
     }
 
     private Behavior<Command> onPong(FlowProtocol.Pong pong) {
         setup.registry().peers().heard(pong.from());
+        // What waited in the mailbox of a server that crashed is answered by nobody.
+        cancelGivenBefore(
+                setup.services().monotonicNanos() - pong.upNanos(),
+                pong.from(),
+                "the server on " + pong.from() + " was started again");
         return this;
     }
 
@@ -341,12 +363,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         long now = setup.services().monotonicNanos();
         for (NodeId node : peers.overdue(now - PING_TIMEOUT_NANOS)) {
             // Should it only be slow, its workers would wait for credit for ever.
-            sent.forEach((flow, work) -> {
-                if (work.node().equals(node)) {
-                    send(node, new FlowProtocol.Cancel(flow, setup.self()));
-                }
-            });
-            giveUp(node, "no answer from " + node);
+            cancelGivenBefore(Long.MAX_VALUE, node, "no answer from " + node);
         }
         TreeSet<NodeId> asked = peers.silent();
         sent.values().forEach(work -> asked.add(work.node()));

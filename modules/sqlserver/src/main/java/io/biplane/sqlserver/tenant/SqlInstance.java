@@ -13,6 +13,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.control.VersionStatements;
 import io.biplane.sqlserver.flow.FlowProtocol;
 import io.biplane.sqlserver.record.InstanceRecord;
@@ -114,11 +115,7 @@ final class SqlInstance {
      * for the system itself every node must be there.
      */
     void upgrade() {
-        boolean isAllowed = AUTO_UPGRADE.in(context.server().settings())
-                && VersionStatements.PRESERVE_DOWNGRADE
-                        .in(context.server().settings())
-                        .isEmpty();
-        if (isUpgrading || !isAllowed) {
+        if (isUpgrading || !mayUpgrade()) {
             return;
         }
         isUpgrading = true;
@@ -130,6 +127,13 @@ final class SqlInstance {
                 raiseIfBehind(read.value());
             }
         });
+    }
+
+    private boolean mayUpgrade() {
+        return AUTO_UPGRADE.in(context.server().settings())
+                && VersionStatements.PRESERVE_DOWNGRADE
+                        .in(context.server().settings())
+                        .isEmpty();
     }
 
     private void raiseIfBehind(TreeMap<NodeId, ClusterVersion> binaries) {
@@ -145,8 +149,18 @@ final class SqlInstance {
             target = target.isAtLeast(binary) ? binary : target;
         }
         if (!context.server().version().isAtLeast(target)) {
-            isUpgrading = true;
-            VersionStatements.raise(context, target).onComplete(outcome -> isUpgrading = false);
+            raise(target);
         }
+    }
+
+    /** It cannot be undone, so not by settings from before a pause or a cut. */
+    private void raise(ClusterVersion target) {
+        isUpgrading = true;
+        context.coordinator()
+                .ask(CoordinatorPort.RefreshOwn.INSTANCE)
+                .flatMap(refreshed -> mayUpgrade()
+                        ? VersionStatements.raise(context, target).map(done -> true)
+                        : Promise.ready(false))
+                .onComplete(outcome -> isUpgrading = false);
     }
 }

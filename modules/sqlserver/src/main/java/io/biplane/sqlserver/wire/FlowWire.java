@@ -48,8 +48,8 @@ final class FlowWire {
             WireCodec.of(
                     103,
                     Pong.class,
-                    (pong, out) -> out.varint(pong.from().value()),
-                    in -> new Pong(new NodeId(in.varint32()))),
+                    (pong, out) -> out.varint(pong.from().value()).varint(pong.upNanos()),
+                    in -> new Pong(new NodeId(in.varint32()), in.varint())),
             WireCodec.of(
                     104,
                     Gossip.class,

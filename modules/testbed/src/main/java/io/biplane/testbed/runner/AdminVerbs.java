@@ -263,7 +263,8 @@ final class AdminVerbs {
                         world.clusters().addressOf(virtualCluster),
                         statement,
                         result -> result.error()
-                                .filter(error -> isLost(error, firing))
+                                .filter(error ->
+                                        isLost(error, firing) || isTurnedAway(error, firing))
                                 .ifPresentOrElse(lost, () -> {
                                     judge(result, rows, firing);
                                     progress.complete();
@@ -278,11 +279,22 @@ final class AdminVerbs {
     private static boolean isLost(SqlError error, Firing firing) {
         return error.state() == SqlState.CONNECTION_FAILURE
                 || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
-                        && firing.step()
-                                .verb()
-                                .refusal()
-                                .filter(wanted -> wanted.matches(error.code(), error.message()))
-                                .isEmpty();
+                        && !isWanted(error, firing);
+    }
+
+    /** Whether a server that drains has turned away what any other would do as well. */
+    private static boolean isTurnedAway(SqlError error, Firing firing) {
+        return error.state() == SqlState.ADMIN_SHUTDOWN
+                && !(firing.step().verb() instanceof AdminVerb.Sql)
+                && !isWanted(error, firing);
+    }
+
+    private static boolean isWanted(SqlError error, Firing firing) {
+        return firing.step()
+                .verb()
+                .refusal()
+                .filter(wanted -> wanted.matches(error.code(), error.message()))
+                .isPresent();
     }
 
     private static void judge(
