@@ -249,9 +249,9 @@ public final class BankModel implements Model<BankModel.Balances> {
                         .isPresent();
     }
 
-    /** Whether a read asks for all accounts. */
+    /** Whether a read asks for all accounts: it names none. */
     public boolean isWhole(Operation operation) {
-        return operation.input() instanceof Nil;
+        return operation.input() instanceof Nil || List.of().equals(operation.input());
     }
 
     /** What a read gave; nothing if nobody knows. */
@@ -270,7 +270,8 @@ public final class BankModel implements Model<BankModel.Balances> {
                         operation,
                         "an object of accounts with whole numbers, or a list of"
                                 + " [account, balance]"));
-        if (operation.input() instanceof List<?> asked
+        if (!isWhole(operation)
+                && operation.input() instanceof List<?> asked
                 && !asked.stream()
                         .map(BankModel::account)
                         .collect(Collectors.toCollection(LinkedHashSet::new))

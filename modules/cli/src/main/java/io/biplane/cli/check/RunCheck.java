@@ -64,7 +64,7 @@ public final class RunCheck {
                 var finding = isInterrupted
                         ? LoadChecks.INTERRUPTED
                         : LoadChecks.demanded(
-                                check, LoadChecks.ofServed(check, load.get(), history));
+                                check, LoadChecks.ofStored(check, load.get(), history));
                 all.add(new Finding(check.label(), finding.outcome(), finding.detail()));
             }
         }

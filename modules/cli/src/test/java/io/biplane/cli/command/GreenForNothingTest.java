@@ -94,6 +94,24 @@ class GreenForNothingTest {
     }
 
     @Test
+    void a_run_that_an_invariant_has_stopped_is_undecided() throws Exception {
+        write("a.yaml", """
+                scenario: stopped
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 20/s, keys: 10, timeout: 1s } }
+                horizon: 10s
+                timeline:
+                  - { at: 1s, lost_sync: all_nodes }
+                  - { at: 2s, power_off: all_nodes, for: 1s }
+                expect: { always: [linearizable(kv)] }
+                """);
+        assertThat(run("run ./a.yaml")).isEqualTo(1);
+
+        assertThat(run("check ./store/latest")).isEqualTo(3);
+        assertThat(session.out()).contains("the run has stopped before its final reads");
+    }
+
+    @Test
     void an_interrupted_run_is_undecided_and_explained_as_far_as_it_came() throws Exception {
         write("a.yaml", CHECKED + "compare: { load.kv.clients: [2, 3] }\n");
         run("run ./a.yaml");

@@ -33,9 +33,7 @@ public final class LoadChecks {
      * @param history of the run, other loads included
      */
     public static Finding find(Check check, LoadSpec load, List<HistoryEvent> history) {
-        List<HistoryEvent> events = history.stream()
-                .filter(event -> event.load().equals(load.name()))
-                .toList();
+        List<HistoryEvent> events = of(load, history);
         Finding found = judge(check, load, events);
         // A checker of one's own decides itself what a failed read means.
         return check.ownClass().isPresent() ? found : HistoryChecks.toTheEnd(events, found);
@@ -115,5 +113,24 @@ public final class LoadChecks {
         return found.outcome() == Outcome.HELD && !isServed && check.ownClass().isEmpty()
                 ? Finding.unknown("no operation was acknowledged")
                 : found;
+    }
+
+    /**
+     * As {@link #ofServed}, but nothing holds of a run that was stopped before its final reads, as
+     * by an invariant. A workload of one's own need have none.
+     */
+    public static Finding ofStored(Check check, LoadSpec load, List<HistoryEvent> history) {
+        Finding found = ofServed(check, load, history);
+        boolean hasEnd = load.workload().kind() == WorkloadSpec.Kind.OWN
+                || HistoryChecks.hasEnd(of(load, history));
+        return found.outcome() == Outcome.HELD && !hasEnd
+                ? Finding.unknown("the run has stopped before its final reads")
+                : found;
+    }
+
+    private static List<HistoryEvent> of(LoadSpec load, List<HistoryEvent> history) {
+        return history.stream()
+                .filter(event -> event.load().equals(load.name()))
+                .toList();
     }
 }

@@ -5,11 +5,13 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.verdict.UnknownTransfers.Transfer;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Safety checks of the kv and the bank load: what their reads and final states have to show. */
 public final class HistoryChecks {
@@ -34,13 +36,19 @@ public final class HistoryChecks {
     public static Finding noLostKvWrites(List<HistoryEvent> events) {
         List<FinalRead> reads = FinalRead.of(events);
         Map<Long, List<Write>> writes = kvWrites(events);
+        Map<List<?>, HistoryEvent> firstReads = firstReads(events);
         TreeSet<Long> seen = new TreeSet<>();
         for (FinalRead read : reads) {
             for (Object row : read.rows().orElse(List.of())) {
                 Long key = (Long) ((List<?>) row).get(0);
                 seen.add(key);
                 List<Write> ofKey = writes.getOrDefault(key, List.of());
-                Optional<Finding> problem = lost(key, ofKey, (String) ((List<?>) row).get(1), read);
+                Optional<Finding> problem = lost(
+                        key,
+                        ofKey,
+                        (String) ((List<?>) row).get(1),
+                        read,
+                        Optional.ofNullable(firstReads.get(row)));
                 if (problem.isPresent()) {
                     return problem.get();
                 }
@@ -82,17 +90,41 @@ public final class HistoryChecks {
                 .count();
     }
 
+    /** By key and value, the first answer that has shown them. */
+    private static Map<List<?>, HistoryEvent> firstReads(List<HistoryEvent> events) {
+        Map<List<?>, HistoryEvent> first = new LinkedHashMap<>();
+        for (HistoryEvent event : events) {
+            if (event.type() == HistoryEvent.Type.OK && event.f().equals("read")) {
+                first.putIfAbsent((List<?>) event.value(), event);
+            }
+        }
+        return first;
+    }
+
+    /** @param firstRead of the value that was seen: its write had taken effect by then */
     private static Optional<Finding> lost(
-            long key, List<Write> writes, String seen, FinalRead read) {
+            long key,
+            List<Write> writes,
+            String seen,
+            FinalRead read,
+            Optional<HistoryEvent> firstRead) {
         for (Write write : writes) {
             if (write.value.equals(seen)) {
+                Optional<HistoryEvent> proof =
+                        firstRead.filter(answer -> answer.atNanos() < write.endNanos);
+                long effectNanos = proof.map(HistoryEvent::atNanos).orElse(write.endNanos);
                 for (Write later : writes) {
                     boolean mustShow = later.endNanos < read.askedAtNanos();
-                    if (mustShow && later.beginNanos() > write.endNanos) {
+                    if (mustShow && !later.equals(write) && later.beginNanos() > effectNanos) {
                         String problem = "key " + key + ": acknowledged write " + later.value
                                 + " is lost, the end shows " + seen;
                         return Optional.of(Finding.broken(problem, read.askedAtNanos())
-                                .shownBy(List.of(write.begin, later.begin)));
+                                .shownBy(Stream.of(
+                                                Stream.of(write.begin),
+                                                proof.stream(),
+                                                Stream.of(later.begin))
+                                        .flatMap(part -> part)
+                                        .toList()));
                     }
                 }
                 return Optional.empty();
@@ -140,6 +172,11 @@ public final class HistoryChecks {
         return found.outcome() == Outcome.HELD && isUnread
                 ? Finding.unknown("the final state could not be read")
                 : found;
+    }
+
+    /** Whether a load's history goes on to a read of the final state. */
+    public static boolean hasEnd(List<HistoryEvent> events) {
+        return !FinalRead.of(events).isEmpty();
     }
 
     /** Every read of all accounts shows all of them with the same total. */

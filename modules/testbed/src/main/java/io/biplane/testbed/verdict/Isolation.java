@@ -9,8 +9,10 @@ import io.biplane.checker.verdict.Verdict;
 import io.biplane.testbed.history.HistoryEvent;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -47,8 +49,10 @@ public final class Isolation {
     private static Finding ofEachList(List<HistoryEvent> history) {
         CheckedHistory checked = of(history);
         List<Finding> ofLists = new ArrayList<>();
+        Map<Object, List<Operation>> byList = byList(checked);
         for (Object list : listsRead(checked)) {
-            Finding found = find(checked, only(list, checked), Level.STRICT_SERIALIZABLE);
+            Finding found =
+                    find(checked, byList.getOrDefault(list, List.of()), Level.STRICT_SERIALIZABLE);
             ofLists.add(found.reworded("list " + list + " alone: " + found.detail()));
         }
         return ofLists.isEmpty()
@@ -97,26 +101,35 @@ public final class Isolation {
         return lists;
     }
 
-    /** What the transactions did with one list. */
-    private static List<Operation> only(Object list, CheckedHistory checked) {
-        return checked.operations().stream()
-                .filter(operation -> !only(list, operation.input()).isEmpty())
-                .map(operation -> new Operation(
-                        operation.id(),
-                        operation.process(),
-                        operation.f(),
-                        only(list, operation.input()),
-                        operation.isOk() ? only(list, operation.output()) : operation.output(),
-                        operation.outcome(),
-                        operation.span()))
-                .toList();
+    /** What the transactions did with each list. */
+    private static Map<Object, List<Operation>> byList(CheckedHistory checked) {
+        Map<Object, List<Operation>> byList = new LinkedHashMap<>();
+        for (Operation operation : checked.operations()) {
+            Map<Object, List<Object>> outputs =
+                    stepsByList(operation.isOk() ? operation.output() : List.of());
+            stepsByList(operation.input())
+                    .forEach((list, steps) -> byList.computeIfAbsent(
+                                    list, first -> new ArrayList<>())
+                            .add(new Operation(
+                                    operation.id(),
+                                    operation.process(),
+                                    operation.f(),
+                                    steps,
+                                    operation.isOk()
+                                            ? outputs.getOrDefault(list, List.of())
+                                            : operation.output(),
+                                    operation.outcome(),
+                                    operation.span())));
+        }
+        return byList;
     }
 
-    private static List<Object> only(Object list, Object steps) {
-        return ((List<?>) steps)
-                .stream()
-                        .filter(step -> ((List<?>) step).get(1).equals(list))
-                        .map(step -> (Object) step)
-                        .toList();
+    private static Map<Object, List<Object>> stepsByList(Object steps) {
+        Map<Object, List<Object>> byList = new LinkedHashMap<>();
+        for (Object step : (List<?>) steps) {
+            byList.computeIfAbsent(((List<?>) step).get(1), first -> new ArrayList<>())
+                    .add(step);
+        }
+        return byList;
     }
 }

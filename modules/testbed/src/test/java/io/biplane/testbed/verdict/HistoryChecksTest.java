@@ -82,6 +82,7 @@ class HistoryChecksTest {
         event(1, Type.OK, "read", List.of(1L, "a"));
         write(1, Type.OK, "b");
         finalKv("a");
+        assertThat(HistoryChecks.noLostKvWrites(events).detail()).contains("write b is lost");
         Finding finding = Linearizability.ofKv(events);
         assertThat(finding.outcome()).isEqualTo(Outcome.BROKEN);
         assertThat(finding.witnesses())
