@@ -55,6 +55,7 @@ public record Starts(
     private static boolean isSettled(DisruptedNode one) {
         return one.machine().isReady()
                 || one.machine().refusal().isPresent()
+                || one.machine().endedItself().isPresent()
                 || one.isDrainedEarly();
     }
 
