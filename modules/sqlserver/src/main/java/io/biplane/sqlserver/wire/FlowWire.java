@@ -49,7 +49,8 @@ final class FlowWire {
                     103,
                     Pong.class,
                     (pong, out) -> out.varint(pong.from().value()).varint(pong.upNanos()),
-                    in -> new Pong(new NodeId(in.varint32()), in.varint())),
+                    in -> new Pong(
+                            new NodeId(in.varint32()), in.atEnd() ? Long.MAX_VALUE : in.varint())),
             WireCodec.of(
                     104,
                     Gossip.class,
