@@ -116,8 +116,16 @@ public final class ChronicleEntries implements AutoCloseable {
     }
 
     private static ChronicleEntries open(StoreFiles files) throws IOException {
-        ChronicleMap<byte[], byte[]> map = MapMaking.make(
-                () -> builder(files.sizing()).createPersistedTo(files.map().toFile()));
+        ChronicleMap<byte[], byte[]> map;
+        try {
+            map = MapMaking.make(
+                    () -> builder(files.sizing()).createPersistedTo(files.map().toFile()));
+        } catch (IOException | RuntimeException unreadable) {
+            if (files.closedWithBytes().isEmpty()) {
+                throw unreadable;
+            }
+            return open(files.withoutMap());
+        }
         ChronicleEntries entries = new ChronicleEntries(map, Optional.of(files));
         if (files.closedWithBytes().stream().anyMatch(bytes -> !entries.holds(bytes))) {
             map.close();
@@ -199,7 +207,7 @@ public final class ChronicleEntries implements AutoCloseable {
      * @return false when it does not fit into the map or onto the disk; nothing is stored then
      */
     public boolean put(byte[] key, byte[] value) {
-        if (files.isPresent() && !files.get().hasRoomFor(value.length) || !putInMap(key, value)) {
+        if (!findsRoomOnDisk(value.length) || !putInMap(key, value)) {
             return false;
         }
         if (files.isPresent()) {
@@ -207,6 +215,15 @@ public final class ChronicleEntries implements AutoCloseable {
             files.get().tidy(this::get);
         }
         return true;
+    }
+
+    /** What was removed takes room until the log is cleaned. */
+    private boolean findsRoomOnDisk(int valueBytes) {
+        if (files.isEmpty() || files.get().hasRoomFor(valueBytes)) {
+            return true;
+        }
+        files.get().tidy(this::get);
+        return files.get().hasRoomFor(valueBytes);
     }
 
     /** Stores a short value in the place of one of its length, which takes no room in the map. */

@@ -181,8 +181,8 @@ public final class ChronicleLogStore implements LogStore {
 
     private void store(byte[] key, byte[] value, String log) {
         if (!entries.put(key, value)) {
-            throw new LogWriteException(
-                    "the journal is full: no room for " + value.length + " bytes of " + log);
+            throw new LogWriteException("the journal is full: no room for " + value.length
+                    + " bytes of " + log + " in its map or on its disk");
         }
     }
 

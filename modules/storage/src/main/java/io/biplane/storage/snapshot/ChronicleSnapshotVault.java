@@ -77,8 +77,9 @@ final class ChronicleSnapshotVault implements SnapshotVault {
         long number = snapshot.sequenceNumber();
         Place place = new Place(snapshot.timestampMillis(), version + 1);
         if (!entries.put(key(persistenceId, number, place), out.toBytes())) {
-            throw new SnapshotWriteException("the snapshot store is full: no room for "
-                    + snapshot.bytes() + " bytes of " + persistenceId);
+            throw new SnapshotWriteException(
+                    "the snapshot store is full: no room for " + snapshot.bytes() + " bytes of "
+                            + persistenceId + " in its map or on its disk");
         }
         version++;
         Optional<Place> before = Optional.ofNullable(of(persistenceId).put(number, place));

@@ -26,9 +26,11 @@ class ChronicleEntriesTest {
     @TempDir
     Path directory;
 
-    /** The first byte of a key says whether it is an entry's or a piece's. */
+    /**
+     * The first byte of a key says whether it is an entry's or a piece's; the last is the header.
+     */
     @ParameterizedTest
-    @ValueSource(strings = {"\0the-key", "the-key", "the-value"})
+    @ValueSource(strings = {"\0the-key", "the-key", "the-value", "VanillaChronicleMap"})
     void when_aClosedMapIsDamaged_then_itIsMadeAnewFromTheLog(String place) throws IOException {
         try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
             entries.put(KEY, VALUE);
@@ -57,6 +59,24 @@ class ChronicleEntriesTest {
             assertThat(entries.put(KEY, VALUE)).isFalse();
             assertThat(entries.get(KEY)).isEmpty();
             calls.leave(1 << 30);
+            assertThat(entries.put(KEY, VALUE)).isTrue();
+        }
+    }
+
+    @Test
+    void when_aFullDiskHoldsWhatWasRemoved_then_theLogIsCleanedToMakeRoom() throws IOException {
+        RecordedCalls calls = RecordedCalls.from(directory);
+        ChronicleSizing sizing = new ChronicleSizing(4_000, 16, 16_384, 1);
+        try (ChronicleEntries entries =
+                ChronicleEntries.inFile(directory, "s", sizing, "", calls)) {
+            for (byte i = 0; i < 5; i++) {
+                assertThat(entries.put(new byte[] {0, i}, new byte[8 << 20])).isTrue();
+            }
+            for (byte i = 0; i < 5; i++) {
+                entries.remove(new byte[] {0, i});
+            }
+            calls.leave(15 << 20);
+
             assertThat(entries.put(KEY, VALUE)).isTrue();
         }
     }

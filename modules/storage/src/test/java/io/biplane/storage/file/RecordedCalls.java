@@ -27,7 +27,7 @@ public final class RecordedCalls implements FileCalls {
     /** Which call fails, counted from 0. */
     private int failing = -1;
 
-    private volatile long usableBytes = Long.MAX_VALUE;
+    private long usableBytes = Long.MAX_VALUE;
 
     private sealed interface Call {}
 
@@ -58,7 +58,7 @@ public final class RecordedCalls implements FileCalls {
         return file.getFileName().toString();
     }
 
-    /** Says from now on that the disk has so much room. */
+    /** Says from now on that the disk has so much room, and what is deleted besides. */
     public void leave(long bytes) {
         usableBytes = bytes;
     }
@@ -104,6 +104,8 @@ public final class RecordedCalls implements FileCalls {
 
     @Override
     public void delete(Path file) throws IOException {
+        long bytes = Files.exists(file) ? Files.size(file) : 0;
+        usableBytes += Math.min(bytes, Long.MAX_VALUE - usableBytes);
         real.delete(file);
         add(new Delete(name(file)));
     }
