@@ -83,7 +83,7 @@ public final class BatchEvaluator {
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
         Pass pass = new Pass(engine, at, uncertainTo);
-        Optional<BatchReply> failure = run(batch, pass);
+        Optional<BatchReply> failure = run(batch, pass, now);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
@@ -108,7 +108,7 @@ public final class BatchEvaluator {
         Pass pass = readsAtWrite
                 ? new Pass(engine, writeAt, writeAt)
                 : new Pass(engine, batch.readAt(), batch.uncertainTo());
-        Optional<BatchReply> failure = run(batch, pass);
+        Optional<BatchReply> failure = run(batch, pass, now);
         note(pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
@@ -133,9 +133,12 @@ public final class BatchEvaluator {
         return at;
     }
 
-    private static Optional<BatchReply> run(BatchRequest batch, Pass pass) {
+    private static Optional<BatchReply> run(BatchRequest batch, Pass pass, Timestamp now) {
         for (KvRequest request : batch.requests()) {
-            Optional<BatchReply> failure = pass.run(request);
+            // The versions that would fail an old refresh may be gone.
+            Optional<BatchReply> failure = request instanceof KvRequest.Refresh refresh
+                    ? GarbageCollection.refusal(refresh.since(), now).or(() -> pass.run(request))
+                    : pass.run(request);
             if (failure.isPresent()) {
                 return failure;
             }

@@ -411,7 +411,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             leaseMoves.onNewLease(
                     lease, isNews); // first: it asks whether this was a hand-over of ours
             proposer.onLease(lease.sequence());
-            if (lease.holder().equals(context.self())) {
+            if (leasing.holds(lease)) { // a former life's may start at a time that was wrong
                 requests.leaseStarted(lease);
             }
         }

@@ -64,7 +64,12 @@ final class Leasing {
     /** Whether the lease names this node and was not given up. */
     boolean holds() {
         Optional<Lease> lease = lease();
-        return lease.isPresent() && isMine(lease.get()) && !isGivenUp(lease.get());
+        return lease.isPresent() && holds(lease.get());
+    }
+
+    /** The same of a lease that has just been applied, and need not be the last. */
+    boolean holds(Lease lease) {
+        return isMine(lease) && !isGivenUp(lease);
     }
 
     private boolean isMine(Lease lease) {

@@ -91,8 +91,8 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     /**
-     * Looks at once, and says so, if a joint range has just come here: who is removed from one
-     * hands lease and leadership on, and leaves the last step to their next holder
+     * Looks at once, and says so, if a range has just come here amid a change: who is removed from
+     * one hands lease and leadership on, and leaves the last steps to their next holder
      * (docs/decisions/0026). To be asked before the store takes the status.
      */
     boolean wakes(ReplicaStatus status, long nowNanos) {
@@ -102,9 +102,7 @@ final class ReplicateQueue implements StoreQueue {
         Hosted before = replicas.byRange().get(status.range());
         boolean hasCome = before != null
                 && !(before.holdsLease() && before.isLeader())
-                && status.descriptor()
-                        .filter(range -> Members.configuration(range).isJoint())
-                        .isPresent();
+                && status.descriptor().filter(RangeDescriptor::isChanging).isPresent();
         if (hasCome) {
             dueNanos = nowNanos;
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
@@ -62,6 +63,13 @@ class GarbageCollectionTest {
                             late -> assertThat(late.reason())
                                     .startsWith("batch timestamp " + old
                                             + " must be after replica GC threshold "));
+            Key unchanged = KvCluster.key(0, 2);
+            assertThat(cluster.ask(
+                            1,
+                            new KvRequest.Refresh(Span.of(unchanged), old),
+                            new KvRequest.Put(unchanged, new byte[1])))
+                    .as("the commit of what has read back then")
+                    .isInstanceOf(BatchReply.Unavailable.class);
         }
     }
 
