@@ -37,6 +37,9 @@ final class AdminVerbs {
     /** A node that stands still or is cut off leaves without the end of its drain. Our choice. */
     private static final long DRAIN_NANOS = 30_000_000_000L;
 
+    /** A server that drains refuses in no time, and may be the only one. Our choice. */
+    private static final long TURNED_AWAY_NANOS = 1_000_000_000L;
+
     private final World world;
     private final TargetResolver targets;
     private final StepEffects effects;
@@ -197,7 +200,11 @@ final class AdminVerbs {
                     firing.progress()
                             .note("step " + firing.step().id() + ": " + lost.message()
                                     + "; it is sent again");
-                    again.run();
+                    if (isTurnedAway(lost, firing)) {
+                        world.simulation().after(TURNED_AWAY_NANOS, again);
+                    } else {
+                        again.run();
+                    }
                 }));
     }
 
