@@ -7,16 +7,27 @@ import java.util.List;
 
 /** Bytes of what nodes' clocks say to each other. */
 public final class ClockWire {
+    /** Of a name in DNS. */
+    private static final int ADDRESS_BYTES_MAX = 255;
+
     /** All of this package. */
     public static final List<WireCodec<?>> CODECS = List.of(
             WireCodec.of(
                     40,
                     NodeClock.Ping.class,
-                    (ping, out) -> out.varint(ping.from().value())
-                            .varint(ping.number())
-                            .signedVarint(ping.sentAtNanos()),
+                    (ping, out) -> {
+                        out.varint(ping.from().value())
+                                .varint(ping.number())
+                                .signedVarint(ping.sentAtNanos());
+                        if (!ping.address().isEmpty()) {
+                            out.text(ping.address());
+                        }
+                    },
                     in -> new NodeClock.Ping(
-                            new NodeId(in.varint32()), in.varint(), in.signedVarint())),
+                            new NodeId(in.varint32()),
+                            in.varint(),
+                            in.signedVarint(),
+                            in.atEnd() ? "" : in.text(ADDRESS_BYTES_MAX))),
             WireCodec.of(
                     41,
                     NodeClock.Pong.class,

@@ -63,9 +63,15 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     @TraceName("clock.persist-every")
     private record PersistEvery(long nanos) implements Command {}
 
-    /** A peer's ping. */
+    /**
+     * A peer's ping.
+     *
+     * @param address where to answer, if nobody has yet; else empty. Of a node that has joined or
+     *     moved with a wrong clock all gossip is refused, and with it its address
+     */
     @TraceName("clock.ping")
-    record Ping(NodeId from, long number, long sentAtNanos) implements Command, WireMessage {}
+    record Ping(NodeId from, long number, long sentAtNanos, String address)
+            implements Command, WireMessage {}
 
     /** A peer's answer, with what the ping had and the peer's wall clock. */
     @TraceName("clock.pong")
@@ -341,7 +347,10 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     private void pingAll() {
         long nowNanos = setup.services().monotonicNanos();
         for (NodeId peer : setup.nodes().peers()) {
-            Ping ping = new Ping(setup.self(), remote.ping(peer, nowNanos), nowNanos);
+            long number = remote.ping(peer, nowNanos);
+            String address =
+                    number == 1 || remote.wasAnswered() ? "" : setup.services().hostName();
+            Ping ping = new Ping(setup.self(), number, nowNanos, address);
             setup.nodes().send(peer, SERVICE, ping);
         }
     }
@@ -349,7 +358,11 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     private Behavior<Command> onPing(Ping ping) {
         Pong pong = new Pong(
                 setup.self(), ping.number(), ping.sentAtNanos(), setup.clock().wallNanos());
-        setup.nodes().send(ping.from(), SERVICE, pong);
+        if (ping.address().isEmpty()) {
+            setup.nodes().send(ping.from(), SERVICE, pong);
+        } else {
+            setup.services().transport().send(ping.address(), SERVICE, pong);
+        }
         return this;
     }
 

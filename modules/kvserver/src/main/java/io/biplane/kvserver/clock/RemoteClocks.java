@@ -29,6 +29,8 @@ final class RemoteClocks {
     private final long silenceNanos;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
 
+    private boolean wasAnswered;
+
     /** One peer's window. */
     private static final class Peer {
         /** Number of the last ping, from 1. */
@@ -109,6 +111,7 @@ final class RemoteClocks {
             return; // of the process before, or of a peer that is gone
         }
         peer.heardAtNanos = nowNanos;
+        wasAnswered = true;
         while (peer.unanswered.size() > peer.lastPing - ping) {
             peer.unanswered.pollFirst();
         }
@@ -118,6 +121,11 @@ final class RemoteClocks {
             long half = roundTripNanos / 2;
             peer.window.addLast(new Measured(ping, peerWallNanos + half - nowNanos, half));
         }
+    }
+
+    /** Whether any ping of this process has had an answer. */
+    boolean wasAnswered() {
+        return wasAnswered;
     }
 
     /** Peers of which a ping has had no answer for as long as a silent peer is no peer. */

@@ -79,12 +79,14 @@ final class SqlInstance {
      * outage would take back time that the server's lease counts on.
      */
     Promise<BatchReply> putRow(KvPort port) {
+        // By the clock that its lease is judged by, which a wall clock that was set back lags
+        // behind.
+        Timestamp now = setup.storage().clock().peek();
         InstanceRecord record = new InstanceRecord(
-                setup.binary(), setup.services().wallNanos() + INSTANCE_LIFE_NANOS, isDraining);
+                setup.binary(), now.wallNanos() + INSTANCE_LIFE_NANOS, isDraining);
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
         // Now, on the clock that is furthest ahead.
-        Timestamp sentBy =
-                setup.storage().clock().peek().plusNanos(setup.storage().maxOffsetNanos());
+        Timestamp sentBy = now.plusNanos(setup.storage().maxOffsetNanos());
         return port.send(List.of(
                 new KvRequest.Refresh(Span.of(key), sentBy),
                 new KvRequest.Put(key, record.encode(context.server().version()))));
