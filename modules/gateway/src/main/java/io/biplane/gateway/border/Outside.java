@@ -37,6 +37,8 @@ final class Outside extends AbstractBehavior<Outside.Command> {
      */
     private static final int BALANCER_TRIES = 50;
 
+    private static final String SYSTEM = "system";
+
     private final HostServices services;
     private final Egress egress;
     private final Backend backend;
@@ -80,6 +82,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
         /** How often the load balancer may still choose another node; 0 once one has answered. */
         private int triesLeft;
+
+        /** Whether no node serves the virtual cluster that is asked for first. */
+        private boolean asksForSystem;
 
         Line(String node) {
             this.node = Optional.of(node).filter(name -> !name.isEmpty());
@@ -134,7 +139,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                         backend.balancer(),
                         LoadBalancer.SERVICE,
                         new LoadBalancer.Pick(
-                                backend.virtualCluster(),
+                                lines.get(connection).asksForSystem
+                                        ? SYSTEM
+                                        : backend.virtualCluster(),
                                 avoided,
                                 Math.toIntExact(connection),
                                 picks));
@@ -147,7 +154,12 @@ final class Outside extends AbstractBehavior<Outside.Command> {
             return this;
         }
         line.node = chosen.picked().host();
-        if (line.node.isEmpty()) {
+        if (line.node.isEmpty() && !line.asksForSystem) {
+            // The client may want another one, and has not said so yet; if not, a node tells it
+            // why.
+            line.asksForSystem = true;
+            choose(connection, "");
+        } else if (line.node.isEmpty()) {
             close(connection, true);
         } else {
             line.unanswered.forEach(command -> send(line.node.get(), command));

@@ -94,6 +94,8 @@ record ClusterStatus(
      * @param start its first key, printed
      * @param virtualCluster whose data it holds; empty for what belongs to the nodes themselves
      * @param replicas nodes that have one
+     * @param voters of those, the ones that vote; one whose machine runs another node has a name
+     *     that no node has
      */
     record Range(
             String id,
@@ -101,9 +103,11 @@ record ClusterStatus(
             Optional<String> virtualCluster,
             Optional<String> leaseholder,
             Optional<String> leader,
-            List<String> replicas) {
+            List<String> replicas,
+            List<String> voters) {
         Range {
             replicas = List.copyOf(replicas);
+            voters = List.copyOf(voters);
         }
     }
 
@@ -142,15 +146,25 @@ record ClusterStatus(
                         .toList());
     }
 
-    /** How many of the range's replicas are on live nodes. */
-    int liveReplicas(Range range) {
-        return (int) range.replicas().stream().filter(this::isLive).count();
+    /** How many of the range's voters are on live nodes. */
+    int liveVoters(Range range) {
+        return (int) range.voters().stream().filter(this::isLive).count();
     }
 
-    /** Whether the node counts the range: each is counted once. Source: CockroachDB's metrics. */
+    /**
+     * Whether the node counts the range: each is counted once, also when no node is live. Source:
+     * CockroachDB's metrics.
+     */
     boolean counts(String node, Range range) {
-        Optional<String> first = range.replicas().stream().filter(this::isLive).findFirst();
+        Optional<String> first = range.voters().stream()
+                .filter(this::isLive)
+                .findFirst()
+                .or(() -> range.voters().stream().filter(this::isRunning).findFirst());
         return range.leaseholder().filter(this::isLive).or(() -> first).equals(Optional.of(node));
+    }
+
+    private boolean isRunning(String name) {
+        return node(name).filter(node -> node.status().isRunning()).isPresent();
     }
 
     private boolean isLive(String name) {

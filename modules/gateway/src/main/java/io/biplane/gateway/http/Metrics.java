@@ -38,15 +38,12 @@ final class Metrics {
                 "Number of ranges with fewer live replicas than needed for quorum",
                 count(
                         ranges,
-                        range -> status.liveReplicas(range) * 2
-                                <= range.replicas().size()));
+                        range -> status.liveVoters(range) * 2 <= range.voters().size()));
         gauge(
                 text,
                 "ranges_underreplicated",
                 "Number of ranges with fewer live replicas than the replication target",
-                count(
-                        ranges,
-                        range -> status.liveReplicas(range) < range.replicas().size()));
+                count(ranges, range -> status.liveVoters(range) < range.voters().size()));
         head(text, "sql_conns", "Number of open SQL connections", "gauge");
         status.virtualClusters().forEach(vc -> tenant(text, "sql_conns", vc, vc.sessions(), node));
         head(text, "sql_new_conns", "Number of SQL connections created", "counter");

@@ -5,6 +5,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
@@ -174,7 +175,14 @@ final class StatusWatch {
                 owner(range),
                 cluster.leaseholder(range.id()).map(cluster::nameOf),
                 cluster.leader(range.id()).map(cluster::nameOf),
-                range.replicas().stream().map(replica -> name(replica.node())).toList());
+                range.replicas().stream().map(replica -> name(replica.node())).toList(),
+                range.replicas().stream()
+                        .filter(ReplicaDescriptor::isVoter)
+                        .map(ReplicaDescriptor::node)
+                        .map(node -> cluster.nodeOf(node).isPresent()
+                                ? name(node)
+                                : "former node " + node)
+                        .toList());
     }
 
     private String name(NodeId node) {

@@ -99,4 +99,26 @@ class ConnectStormTest {
             }
         }
     }
+
+    /** Else nobody could start it again over that port. */
+    @Test
+    void when_theFirstVirtualClusterIsStopped_then_theBalancerStillLeadsToTheSystem()
+            throws Exception {
+        InetAddress host = InetAddress.getLoopbackAddress();
+        Ports ports = Ports.free(host, 11_000, 3);
+        try (LiveSession session = new LiveSession(
+                Sessions.plan(1), Endpoints.plain(ports), folder.resolve("s"), typist)) {
+            typist.type(session, "\\time max");
+            try (WireClient first = new WireClient(host, ports.balanced())) {
+                first.start("demoapp");
+            }
+            typist.type(session, "\\vc stop demoapp");
+            typist.type(session, "\\time run 15s");
+
+            try (WireClient client = new WireClient(host, ports.balanced())) {
+                client.start("system");
+                assertThat(client.query("SELECT 1")).containsExactly("1", "SELECT 1");
+            }
+        }
+    }
 }
