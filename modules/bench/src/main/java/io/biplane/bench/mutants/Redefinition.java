@@ -7,6 +7,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,10 @@ public final class Redefinition {
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.putValue("Premain-Class", Redefinition.class.getName());
         attributes.putValue("Can-Redefine-Classes", "true");
-        Path jar = Files.createDirectories(folder).resolve("agent.jar");
-        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        return jar;
+        // Another job's process may be reading it just now.
+        Path made = Files.createTempFile(Files.createDirectories(folder), "agent", ".new");
+        new JarOutputStream(Files.newOutputStream(made), manifest).close();
+        return Files.move(made, folder.resolve("agent.jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**
