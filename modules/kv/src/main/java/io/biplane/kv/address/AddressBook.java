@@ -182,4 +182,11 @@ public final class AddressBook {
             wire.send(known.address(), service, message, to.value());
         }
     }
+
+    /**
+     * The same at an address that the node has just named itself, which the book does not learn.
+     */
+    public void answer(NodeId to, String address, String service, WireMessage message) {
+        wire.send(address, service, message, to.value());
+    }
 }

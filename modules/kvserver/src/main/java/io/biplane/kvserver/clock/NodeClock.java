@@ -361,7 +361,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
         if (ping.address().isEmpty()) {
             setup.nodes().send(ping.from(), SERVICE, pong);
         } else {
-            setup.services().transport().send(ping.address(), SERVICE, pong);
+            setup.nodes().answer(ping.from(), ping.address(), SERVICE, pong);
         }
         return this;
     }
