@@ -11,6 +11,7 @@ import io.biplane.kernel.egress.Egress;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.testbed.client.LoadBalancer;
 
@@ -36,8 +37,6 @@ final class Outside extends AbstractBehavior<Outside.Command> {
      * has to be let in.
      */
     private static final int BALANCER_TRIES = 50;
-
-    private static final String SYSTEM = "system";
 
     private final HostServices services;
     private final Egress egress;
@@ -140,7 +139,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                         LoadBalancer.SERVICE,
                         new LoadBalancer.Pick(
                                 lines.get(connection).asksForSystem
-                                        ? SYSTEM
+                                        ? TenantSpec.SYSTEM_NAME
                                         : backend.virtualCluster(),
                                 avoided,
                                 Math.toIntExact(connection),

@@ -15,6 +15,7 @@ import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.StatementEnded;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 
@@ -181,7 +182,7 @@ final class StatusWatch {
                         .map(ReplicaDescriptor::node)
                         .map(node -> cluster.nodeOf(node).isPresent()
                                 ? name(node)
-                                : "former node " + node)
+                                : Availability.formerName(node.toString()))
                         .toList());
     }
 

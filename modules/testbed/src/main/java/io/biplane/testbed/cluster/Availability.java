@@ -72,7 +72,8 @@ public final class Availability {
                 .toList();
     }
 
-    static String formerName(String id) {
+    /** What a node is called whose machine another has taken. */
+    public static String formerName(String id) {
         return "former node " + id;
     }
 
