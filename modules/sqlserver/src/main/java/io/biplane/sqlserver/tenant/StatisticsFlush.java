@@ -62,7 +62,7 @@ final class StatisticsFlush {
         return Duration.ofNanos(nanos / 20 * 17 + drawn);
     }
 
-    /** Writes all there is; complete when the last row is there, or has failed. */
+    /** Writes all there is; complete when the last row is there, or one has failed. */
     Promise<Integer> run() {
         if (!ENABLED.in(state.settings())) {
             return Promise.ready(0);
@@ -72,8 +72,8 @@ final class StatisticsFlush {
         Flush flush =
                 new Flush(counts.entrySet().iterator(), nowNanos - nowNanos % AGGREGATION_NANOS);
         flush.next();
-        return flush.over.then(ignored -> setup.services()
-                .emit(new SqlServerChange.StatisticsFlushed(state.name(), counts.size())));
+        return flush.over.then(written -> setup.services()
+                .emit(new SqlServerChange.StatisticsFlushed(state.name(), written)));
     }
 
     /** The rows of one flush, a write at a time. */
@@ -81,6 +81,7 @@ final class StatisticsFlush {
         private final Iterator<Map.Entry<String, Long>> left;
         private final long aggregatedAtNanos;
         private final Promise<Integer> over = Promise.pending();
+        private int written;
 
         Flush(Iterator<Map.Entry<String, Long>> left, long aggregatedAtNanos) {
             this.left = left;
@@ -92,11 +93,14 @@ final class StatisticsFlush {
                 Map.Entry<String, Long> row = left.next();
                 add(row.getKey(), row.getValue(), Optional.empty());
             } else {
-                over.complete(0);
+                over.complete(written);
             }
         }
 
-        /** Adds to the row if another server has made it; a row that fails is lost. */
+        /**
+         * Adds to the row if another server has made it. With a row that fails the rest is lost:
+         * each would wait as long for a range without a quorum, and hold up a drain.
+         */
         private void add(String fingerprint, long count, Optional<byte[]> known) {
             var key = SystemTables.statement(state.tenant(), aggregatedAtNanos, fingerprint);
             long before =
@@ -108,8 +112,11 @@ final class StatisticsFlush {
             kv.send(List.of(write)).then(reply -> {
                 if (reply instanceof BatchReply.ConditionFailed other) {
                     add(fingerprint, count, other.actual());
-                } else {
+                } else if (reply instanceof BatchReply.Ok) {
+                    written++;
                     next();
+                } else {
+                    over.complete(written);
                 }
             });
         }
