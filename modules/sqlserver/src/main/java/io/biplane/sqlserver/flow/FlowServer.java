@@ -26,7 +26,8 @@ import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -269,25 +270,27 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
 
     /** Work given to a node will not come back. */
     private void giveUp(NodeId node, String reason) {
-        for (long flow : new ArrayList<>(sent.keySet())) {
-            Sent work = sent.get(flow);
-            if (work.node().equals(node)) {
-                sent.remove(flow);
-                work.replyTo().tell(new FlowProtocol.Failed(flow, lost(reason)));
-            }
-        }
+        givenBefore(Long.MAX_VALUE, node).forEach(flow -> fail(flow, reason));
     }
 
     /** The same of work given before an instant, which the node may have all the same. */
     private void cancelGivenBefore(long nanos, NodeId node, String reason) {
-        for (long flow : new ArrayList<>(sent.keySet())) {
-            Sent work = sent.get(flow);
-            if (work.node().equals(node) && work.atNanos() < nanos) {
-                sent.remove(flow);
-                send(node, new FlowProtocol.Cancel(flow, setup.self()));
-                work.replyTo().tell(new FlowProtocol.Failed(flow, lost(reason)));
-            }
+        for (long flow : givenBefore(nanos, node)) {
+            send(node, new FlowProtocol.Cancel(flow, setup.self()));
+            fail(flow, reason);
         }
+    }
+
+    private List<Long> givenBefore(long nanos, NodeId node) {
+        return sent.entrySet().stream()
+                .filter(work ->
+                        work.getValue().node().equals(node) && work.getValue().atNanos() < nanos)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void fail(long flow, String reason) {
+        sent.remove(flow).replyTo().tell(new FlowProtocol.Failed(flow, lost(reason)));
     }
 
     private static SqlError lost(String reason) {
