@@ -15,6 +15,7 @@ import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.CoordinatorClient;
@@ -112,6 +113,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
      * @param isLive whether a node counts as up
      * @param watch reads the system's rows
      * @param raise has this node work by a version, and calls back when it is durable
+     * @param clock by which leases expire
      * @param services the machine
      */
     record Setup(
@@ -120,6 +122,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             Predicate<NodeId> isLive,
             ActorRef<ControlWatch.Command> watch,
             Raise raise,
+            HybridClock clock,
             HostServices services) {
         NodeId self() {
             return nodes.self();
@@ -303,7 +306,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             Duration limit,
             RoundEnd end) {
         long id = ++lastId;
-        LeaseWait leases = new LeaseWait(statement.request(), setup.services());
+        LeaseWait leases = new LeaseWait(statement.request(), setup.clock(), setup.services());
         TreeSet<NodeId> missing = new TreeSet<>(nodes);
         missing.addAll(leases.holders());
         PeerRequest request = new PeerRequest(id, question, peerAnswers);

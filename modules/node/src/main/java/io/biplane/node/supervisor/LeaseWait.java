@@ -2,6 +2,7 @@ package io.biplane.node.supervisor;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.control.CoordinatorPort;
 
@@ -13,14 +14,16 @@ import java.util.TreeSet;
 /** The descriptor leases that a statement still waits for; tells of those that hold it up. */
 final class LeaseWait {
     private final String virtualCluster;
+    private final HybridClock clock;
     private final HostServices services;
-    /** Wall time in nanoseconds at which each expires. */
+    /** Time of the hybrid clock in nanoseconds at which each expires. */
     private final TreeMap<NodeId, Long> leases;
 
     private final TreeSet<NodeId> late = new TreeSet<>();
 
     /** Any other request than for one version waits for none. */
-    LeaseWait(CoordinatorPort.Request request, HostServices services) {
+    LeaseWait(CoordinatorPort.Request request, HybridClock clock, HostServices services) {
+        this.clock = clock;
         this.services = services;
         if (request instanceof CoordinatorPort.WaitForOneVersion wait) {
             this.virtualCluster = wait.virtualCluster();
@@ -45,7 +48,7 @@ final class LeaseWait {
 
     /** The time for answers is over. */
     void onLate() {
-        long nowNanos = services.wallNanos();
+        long nowNanos = clock.peek().wallNanos();
         for (NodeId holder : holders()) {
             if (leases.get(holder) < nowNanos) {
                 end(holder, true);

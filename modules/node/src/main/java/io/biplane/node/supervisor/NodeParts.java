@@ -218,7 +218,13 @@ final class NodeParts {
 
     private ControlPlaneCoordinator.Setup coordinatorSetup(ActorRef<ControlWatch.Command> watch) {
         return new ControlPlaneCoordinator.Setup(
-                clock.nodes(), boot.binary(), this::isLive, watch, this::raise, services);
+                clock.nodes(),
+                boot.binary(),
+                this::isLive,
+                watch,
+                this::raise,
+                clock.clock(),
+                services);
     }
 
     private TenantServerSetup serverSetup(ActorRef<ControlPlaneCoordinator.Command> coordinator) {

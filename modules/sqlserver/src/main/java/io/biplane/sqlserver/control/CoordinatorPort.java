@@ -36,7 +36,7 @@ public interface CoordinatorPort {
      * {@code lease.Manager.WaitForOneVersion}.
      *
      * @param virtualCluster its name, for the trace
-     * @param leases wall time in nanoseconds at which each node's lease expires
+     * @param leases time of the hybrid clock in nanoseconds at which each node's lease expires
      */
     record WaitForOneVersion(String virtualCluster, SortedMap<NodeId, Long> leases)
             implements Request {}

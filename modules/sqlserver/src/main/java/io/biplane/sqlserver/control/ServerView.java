@@ -3,6 +3,7 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
@@ -30,6 +31,9 @@ public interface ServerView {
     SettingsSnapshot settings();
 
     HostServices services();
+
+    /** The node's; rows of SQL servers expire by it. */
+    HybridClock clock();
 
     /** The users that a statement has left, by name; for what this server's sessions show. */
     void users(SortedMap<String, UserRecord> users);

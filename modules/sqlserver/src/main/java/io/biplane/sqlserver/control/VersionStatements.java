@@ -173,7 +173,7 @@ public final class VersionStatements {
     static Promise<TreeMap<NodeId, InstanceRecord>> liveInstances(
             ControlContext context, KvTransaction transaction) {
         TenantId tenant = context.server().tenant();
-        long nowNanos = context.server().services().wallNanos();
+        long nowNanos = context.server().clock().peek().wallNanos();
         return Transactions.scan(transaction, SystemTables.sqlInstances(tenant), new ArrayList<>())
                 .map(rows -> {
                     TreeMap<NodeId, InstanceRecord> live = new TreeMap<>();

@@ -93,11 +93,11 @@ public final class FlowGateway implements FlowPort {
     }
 
     private List<Piece> pieces(List<KvClient.Place> located) {
-        long wallNanos = setup.services().wallNanos();
+        long nowNanos = kv.nowNanos();
         List<Piece> pieces = new ArrayList<>(located.size());
         for (KvClient.Place place : located) {
             Optional<NodeId> helper = place.leaseholder()
-                    .filter(node -> setup.registry().peers().isUsable(node, wallNanos));
+                    .filter(node -> setup.registry().peers().isUsable(node, nowNanos));
             pieces.add(new Piece(place.span(), helper.map(NodeId::value).orElse(Piece.HERE)));
         }
         return pieces;

@@ -50,8 +50,8 @@ public final class FlowPeers {
         heard(node);
     }
 
-    /** Whether work may be planned onto the server on a node. */
-    public boolean isUsable(NodeId node, long wallNanos) {
+    /** Whether work may be planned onto the server on a node, at a time of the hybrid clock. */
+    public boolean isUsable(NodeId node, long nowNanos) {
         if (node.equals(self) || silent.contains(node)) {
             return false;
         }
@@ -59,7 +59,7 @@ public final class FlowPeers {
             return !draining.contains(node);
         }
         return Optional.ofNullable(instances.get(node))
-                .filter(instance -> instance.expiresAtNanos() > wallNanos)
+                .filter(instance -> instance.expiresAtNanos() > nowNanos)
                 .filter(instance -> !instance.isDraining())
                 .isPresent();
     }

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.change.SettingsKnown;
@@ -152,6 +153,11 @@ final class ServerState implements ServerView {
     @Override
     public SettingsSnapshot settings() {
         return known.settings();
+    }
+
+    @Override
+    public HybridClock clock() {
+        return setup.storage().clock();
     }
 
     @Override

@@ -95,6 +95,11 @@ public final class KvPort implements KvConnection {
         return setup.tenant();
     }
 
+    /** The physical part of the node's hybrid clock, in nanoseconds; it never falls. */
+    public long nowNanos() {
+        return setup.clock().peek().wallNanos();
+    }
+
     Setup setup() {
         return setup;
     }
