@@ -10,9 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * How long clients waited with nothing acknowledged. A client waits from when it asks until the
@@ -35,11 +38,10 @@ public final class AvailabilityChecker {
         }
     }
 
-    /** A moment at which an operation begins or ends. */
-    private record Moment(long atNanos, Operation operation, boolean isEnd) {
-        /** Whether the client has been served then. */
-        boolean isServed() {
-            return isEnd && operation.isOk();
+    /** A moment at which an operation begins or ends, and whether its client is served then. */
+    private record Moment(long atNanos, Operation operation, boolean isEnd, boolean isServed) {
+        static Moment end(long atNanos, Operation operation) {
+            return new Moment(atNanos, operation, true, operation.isOk());
         }
     }
 
@@ -53,15 +55,52 @@ public final class AvailabilityChecker {
      */
     public static Verdict check(
             List<Operation> operations, Function<Operation, Object> clientOf, long gapNanosMax) {
-        return check(operations, clientOf, gapNanosMax, last -> Long.MIN_VALUE);
+        return check(operations, clientOf, gapNanosMax, own -> Stream.empty());
     }
 
     /**
      * The same where nobody knows which processes are one client's. A process that ends with an
      * unknown outcome is followed by one of those that begin later, so its wait lasts at least
-     * until the first of them is served.
+     * until the first of them is served. A process whose operations all fail in no time is no
+     * client: it stands for what nobody could send, and each of those waits until anybody is
+     * served.
      */
     public static Verdict checkProcesses(List<Operation> operations, long gapNanosMax) {
+        Set<Long> clients = new TreeSet<>();
+        // When somebody is served, and the history's last moment.
+        TreeSet<Long> ends = new TreeSet<>();
+        for (Operation operation : operations) {
+            if (operation.outcome() != EventType.FAIL
+                    || lastNanosOf(operation) > operation.span().invokedAtNanos()) {
+                clients.add(operation.process());
+            }
+            if (operation.isOk()) {
+                ends.add(lastNanosOf(operation));
+            }
+        }
+        operations.stream()
+                .map(AvailabilityChecker::lastNanosOf)
+                .max(Long::compare)
+                .ifPresent(ends::add);
+        ToLongFunction<Operation> goesOnUntil = untilSuccessorServed(operations.stream()
+                .filter(operation -> clients.contains(operation.process()))
+                .toList());
+        return check(operations, Operation::process, gapNanosMax, own -> {
+            Operation last = own.get(own.size() - 1);
+            if (!clients.contains(last.process())) {
+                return own.stream()
+                        .map(unsent ->
+                                new Moment(ends.ceiling(lastNanosOf(unsent)), unsent, true, true));
+            }
+            long untilNanos = goesOnUntil.applyAsLong(last);
+            return untilNanos > last.span().invokedAtNanos()
+                    ? Stream.of(Moment.end(untilNanos, last))
+                    : Stream.empty();
+        });
+    }
+
+    /** By a process's last operation: how long its client waits on at least. */
+    private static ToLongFunction<Operation> untilSuccessorServed(List<Operation> operations) {
         Map<Long, Long> begins = new LinkedHashMap<>();
         // By where a process begins; then of all that begin there or later.
         TreeMap<Long, Long> served = new TreeMap<>();
@@ -81,12 +120,12 @@ public final class AvailabilityChecker {
             lastNanos = Math.max(lastNanos, last.get(begin));
             until.put(begin, Math.min(servedNanos, lastNanos));
         }
-        return check(operations, Operation::process, gapNanosMax, ended -> {
+        return ended -> {
             Map.Entry<Long, Long> later = until.higherEntry(ended.span().invokeIndex());
             return ended.outcome() == EventType.INFO && later != null
                     ? later.getValue()
                     : Long.MIN_VALUE;
-        });
+        };
     }
 
     private static long lastNanosOf(Operation operation) {
@@ -96,12 +135,12 @@ public final class AvailabilityChecker {
                 : span.returnedAtNanos();
     }
 
-    /** @param goesOnUntil when the wait ends of a client whose last operation this is, at least */
+    /** @param further by a client's operations: ends of its waits that they do not show */
     private static Verdict check(
             List<Operation> operations,
             Function<Operation, Object> clientOf,
             long gapNanosMax,
-            ToLongFunction<Operation> goesOnUntil) {
+            Function<List<Operation>, Stream<Moment>> further) {
         Report report = new Report("availability");
         Map<Object, List<Operation>> clients = new LinkedHashMap<>();
         long lastNanos = Long.MIN_VALUE;
@@ -113,7 +152,8 @@ public final class AvailabilityChecker {
         long longestNanos = 0;
         for (Map.Entry<Object, List<Operation>> client : clients.entrySet()) {
             report.judged();
-            Optional<Wait> longest = longest(client.getValue(), lastNanos, goesOnUntil);
+            Optional<Wait> longest =
+                    longest(client.getValue(), lastNanos, further.apply(client.getValue()));
             longestNanos = Math.max(longestNanos, longest.map(Wait::nanos).orElse(0L));
             longest.filter(wait -> wait.nanos() > gapNanosMax)
                     .ifPresent(wait -> report.broken(
@@ -134,18 +174,14 @@ public final class AvailabilityChecker {
     }
 
     private static Optional<Wait> longest(
-            List<Operation> operations, long lastNanos, ToLongFunction<Operation> goesOnUntil) {
+            List<Operation> operations, long lastNanos, Stream<Moment> further) {
         List<Moment> moments = new ArrayList<>(2 * operations.size());
         for (Operation operation : operations) {
             long end = operation.span().returnedAtNanos();
-            moments.add(new Moment(operation.span().invokedAtNanos(), operation, false));
-            moments.add(new Moment(end == Operation.Span.NEVER ? lastNanos : end, operation, true));
+            moments.add(new Moment(operation.span().invokedAtNanos(), operation, false, false));
+            moments.add(Moment.end(end == Operation.Span.NEVER ? lastNanos : end, operation));
         }
-        Operation last = operations.get(operations.size() - 1);
-        long untilNanos = goesOnUntil.applyAsLong(last);
-        if (untilNanos > last.span().invokedAtNanos()) {
-            moments.add(new Moment(untilNanos, last, true));
-        }
+        further.forEach(moments::add);
         // A beginning before an end at the same time: an operation may take no time.
         moments.sort(Comparator.comparingLong(Moment::atNanos).thenComparing(Moment::isEnd));
         Map<Integer, Operation> open = new LinkedHashMap<>();

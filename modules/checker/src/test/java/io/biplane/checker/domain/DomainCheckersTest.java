@@ -41,7 +41,8 @@ class DomainCheckersTest {
             long from = Long.parseLong(w[4]) * 1_000_000;
             long to = Long.parseLong(w[5]) * 1_000_000;
             events.add(new Row(from, 1, String.format(line, w[0], "invoke", w[1], w[2], from)));
-            events.add(new Row(to, 0, String.format(line, w[0], w[6], w[1], w[3], to)));
+            events.add(new Row(
+                    to, to == from ? 2 : 0, String.format(line, w[0], w[6], w[1], w[3], to)));
         }
         events.sort((a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : a.order - b.order);
         StringBuilder text = new StringBuilder();
@@ -291,6 +292,10 @@ class DomainCheckersTest {
         "9 x 0 0 0 1 ok / 0 x 0 0 2 6 info / 9 x 0 0 30 31 ok,                      ''",
         "0 x 0 0 0 6 fail / 1 x 0 0 30 31 ok,                                       ''",
         "0 x 0 0 0 6 info,                                                          unknown",
+        "7 x 0 0 0 0 fail / 1 x 0 0 4 5 ok / 7 x 0 0 30 30 fail / 1 x 0 0 34 35 ok, ''",
+        "7 x 0 0 0 0 fail / 7 x 0 0 9 9 fail / 1 x 0 0 14 15 ok,                    unavailable",
+        "0 x 0 0 0 1 ok / 7 x 0 0 2 2 fail / 7 x 0 0 20 20 fail,                    unavailable",
+        "7 x 0 0 0 1 fail / 1 x 0 0 4 5 ok / 7 x 0 0 30 30 fail / 1 x 0 0 34 35 ok, unavailable",
     })
     void a_wait_outlasts_its_process(String rows, String kind) throws Exception {
         expect(AvailabilityChecker.checkProcesses(operations(rows), 10_000_000), kind);
