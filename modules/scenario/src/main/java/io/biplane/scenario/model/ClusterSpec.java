@@ -56,4 +56,18 @@ public record ClusterSpec(
                 .filter(spec -> spec.name().equals(virtualClusterName))
                 .findFirst();
     }
+
+    /**
+     * Whether what is written for a virtual cluster goes to {@code place}: that is itself, and the
+     * system virtual cluster of a cluster that is not virtualized. Names are full ones, with their
+     * cluster's where there are several.
+     */
+    public static boolean isServedBy(List<ClusterSpec> clusters, String written, String place) {
+        String prefix = written.substring(0, written.indexOf('.') + 1);
+        return written.equals(place)
+                || place.equals(prefix + "system")
+                        && clusters.stream()
+                                .anyMatch(cluster -> !cluster.virtualized
+                                        && (prefix.isEmpty() || prefix.equals(cluster.name + ".")));
+    }
 }

@@ -114,4 +114,22 @@ final class FaultsKeyTest {
         assertThat(steps(both.get(0))).isEmpty();
         assertThat(steps(both.get(1))).containsExactly("cut");
     }
+
+    @Test
+    void a_mark_is_no_fault() throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                load: { kv: { workload: kv } }
+                timeline: [{ at: 5s, id: p, pause: n3, for: 1s }, { at: 9s, id: m, mark: m }]
+                compare: { faults: [none, pause] }
+                expect: { sometimes: [drained], after m: { kv.errors: 0 }, after: { kv.errors: 1 } }
+                """;
+        List<Scenario> both =
+                ScenarioFile.parse("test.yaml", text, Overrides.NONE).scenarios(1);
+
+        assertThat(steps(both.get(0))).containsExactly("m");
+        assertThat(bounds(both.get(0))).singleElement().asString().contains("after m");
+        assertThat(both.get(1).omitted()).isEqualTo(new Scenario.Omitted(0, 0));
+    }
 }

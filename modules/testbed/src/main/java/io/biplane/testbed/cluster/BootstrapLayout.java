@@ -237,6 +237,10 @@ final class BootstrapLayout {
             settings.add(new SettingAssignment(SettingNames.RANGEFEED, "true"));
         }
         settings.addAll(config.settings());
+        if (!config.virtualized()) {
+            // The loads shall meet the same settings as in the experiment.
+            config.virtualClusters().forEach(cluster -> settings.addAll(cluster.settings()));
+        }
         return settings;
     }
 

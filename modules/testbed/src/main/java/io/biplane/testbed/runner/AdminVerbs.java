@@ -11,6 +11,8 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.types.Datums;
+import io.biplane.sql.types.Kind;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -344,7 +346,14 @@ final class AdminVerbs {
         for (Row row : result.rows()) {
             List<String> values = new ArrayList<>();
             for (int i = 0; i < row.size(); i++) {
-                values.add(row.isNull(i) ? "NULL" : String.valueOf(row.value(i)));
+                Kind kind = result.columns().get(i).type().kind();
+                // As a file spells a truth value; all else as psql shows it.
+                values.add(
+                        row.isNull(i)
+                                ? "NULL"
+                                : kind == Kind.BOOL
+                                        ? String.valueOf(row.value(i))
+                                        : Datums.format(kind, row.value(i)));
             }
             rows.add(values);
         }

@@ -479,6 +479,7 @@ final class VariantOutcome {
                         faults.stream()
                                 .filter(fault -> fault.fromNanos() <= endNanos)
                                 .toList(),
+                        steps,
                         loads.samples(),
                         recorder::countBetween,
                         new Samples.Window(span.fromNanos(), endNanos))

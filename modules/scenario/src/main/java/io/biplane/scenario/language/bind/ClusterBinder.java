@@ -149,6 +149,26 @@ final class ClusterBinder {
             }
             checkSettings(entry.value(), ClusterKeys.VIRTUAL_SETTINGS, entry.key());
         }
+        if (fields.isSure(ClusterKeys.VIRTUALIZED) && !fields.value(ClusterKeys.VIRTUALIZED)) {
+            checkSettingsAgree(fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of()));
+        }
+    }
+
+    private void checkSettingsAgree(List<MapShape.Named<String, Fields>> virtualClusters) {
+        Map<String, String> values = new TreeMap<>();
+        for (MapShape.Named<String, Fields> entry : virtualClusters) {
+            for (SettingSpec setting : settings(entry.value(), ClusterKeys.VIRTUAL_SETTINGS)) {
+                String first = values.computeIfAbsent(setting.name(), name -> setting.value());
+                if (!first.equals(setting.value())) {
+                    context.report(
+                            setting.position(),
+                            Problem.Kind.MEANING,
+                            "with 'virtualized: false' all virtual clusters are one, and another sets '"
+                                    + setting.name() + "' to " + first,
+                            "write the same value in each");
+                }
+            }
+        }
     }
 
     private void checkVersion(MapShape.Named<String, Fields> entry, ClusterVersion version) {

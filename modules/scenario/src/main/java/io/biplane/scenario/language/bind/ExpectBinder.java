@@ -11,6 +11,7 @@ import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.types.BoundText;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.model.WorkloadSpec;
@@ -257,7 +258,8 @@ final class ExpectBinder {
         }
         Optional<LoadSpec> elsewhere = known.loads().stream()
                 .filter(load -> load.name().equals(ofLoad.load()))
-                .filter(load -> !load.virtualCluster().equals(place))
+                .filter(load -> !ClusterSpec.isServedBy(
+                        known.clusters().bound(), load.virtualCluster(), place))
                 .findFirst();
         boolean isNone = ofLoad.metric().isKnownOfNone()
                 && bound instanceof Bound.Absolute absolute

@@ -9,6 +9,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -36,14 +37,15 @@ final class Omission {
     /**
      * What is left of a timeline.
      *
-     * @param verbs that are carried out; empty: all
+     * @param verbs that are carried out, beside marks; empty: all
      * @param omitted ids, groups and verbs of steps that are not
      */
     static Omission of(
             List<TimelineStep> timeline, Optional<List<String>> verbs, List<String> omitted) {
         List<TimelineStep> kept = new ArrayList<>(timeline);
-        kept.removeIf(
-                step -> verbs.isPresent() && !verbs.get().contains(step.verb().name()));
+        kept.removeIf(step -> verbs.isPresent()
+                && !(step.verb() instanceof MarkVerb)
+                && !verbs.get().contains(step.verb().name()));
         omitted.forEach(name -> kept.removeAll(TimelineStep.meant(name, timeline)));
         if (kept.size() < timeline.size()) {
             while (kept.removeIf(step -> dependsOnOther(step, timeline, kept))) {
@@ -171,7 +173,8 @@ final class Omission {
         // 'after' alone is about the last step, whichever it is.
         return window.reference()
                 .map(this::isKept)
-                .orElse(!(window instanceof Scope.After) || !kept.isEmpty());
+                .orElse(!(window instanceof Scope.After)
+                        || kept.stream().anyMatch(step -> !(step.verb() instanceof MarkVerb)));
     }
 
     private boolean isKept(String reference) {

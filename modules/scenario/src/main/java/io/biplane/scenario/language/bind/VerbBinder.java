@@ -85,13 +85,7 @@ final class VerbBinder {
                 fields -> new AdminVerb.Decommission(nodes(fields), fields.value(VerbKeys.WIPED)));
         add(VerbKeys.STOP, fields -> new ProcessVerb.Stop(nodes(fields)));
         add(VerbKeys.SET_SETTING, this::setSetting);
-        add(
-                VerbKeys.SQL,
-                fields -> new AdminVerb.Sql(
-                        virtualCluster(fields, VerbKeys.SQL_CLUSTER),
-                        fields.value(VerbKeys.STATEMENT),
-                        fields.optional(VerbKeys.ROWS),
-                        fields.optional(VerbKeys.EXPECT_ERROR)));
+        add(VerbKeys.SQL, this::sql);
         add(VerbKeys.TRANSFER_LEASE, fields -> {
             RangeRef range = range(fields);
             return new AdminVerb.TransferLease(range, node(fields, range));
@@ -100,6 +94,23 @@ final class VerbBinder {
             RangeRef range = range(fields);
             return new AdminVerb.TransferLeadership(range, node(fields, range));
         });
+    }
+
+    private Verb sql(Fields fields) {
+        AdminVerb.Sql verb = new AdminVerb.Sql(
+                virtualCluster(fields, VerbKeys.SQL_CLUSTER),
+                fields.value(VerbKeys.STATEMENT),
+                fields.optional(VerbKeys.ROWS),
+                fields.optional(VerbKeys.EXPECT_ERROR));
+        if (verb.rows().isPresent() && verb.refusal().isPresent()) {
+            known.context()
+                    .report(
+                            fields.position(VerbKeys.ROWS),
+                            Problem.Kind.MEANING,
+                            "a statement that is refused gives no rows",
+                            "leave out 'rows' or 'expect_error'");
+        }
+        return verb;
     }
 
     private Verb setSetting(Fields fields) {

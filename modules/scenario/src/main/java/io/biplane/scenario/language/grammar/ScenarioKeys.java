@@ -75,7 +75,7 @@ public final class ScenarioKeys {
             "faults",
             FaultFilter.TYPE,
             "Which verbs of the timeline are carried out: none, or verbs separated by commas; all "
-                    + "when left out. Steps that wait for or heal one left out go too, and "
+                    + "when left out. Marks stay. Steps that wait for or heal one left out go too, and "
                     + "expectations about it, and 'sometimes'. compare: { faults: [none, kill] } "
                     + "runs the control experiment beside the experiment.");
     public static final SchemaKey<List<String>> OMIT = optional(

@@ -278,7 +278,7 @@ public final class VerbKeys {
     public static final SchemaKey<List<List<String>>> ROWS = optional(
             "rows",
             ListShape.of(ListShape.oneOrMore(Names.TEXT), 0),
-            "Rows it has to give, in order, as text; the run fails otherwise.");
+            "Rows it has to give, in order, as psql shows them, but true and false in full; the run fails otherwise.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
             "Runs a statement in an administrator's own session. If its node dies first, it is not sent again: it may have been carried out.",

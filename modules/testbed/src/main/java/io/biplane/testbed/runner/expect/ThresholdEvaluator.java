@@ -5,11 +5,15 @@ import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.Measure;
+import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ public final class ThresholdEvaluator {
 
     private final Scenario scenario;
     private final Windows windows;
+    private final List<StepOutcome> steps;
     private final List<Samples> loads;
     private final EventCounts events;
 
@@ -47,11 +52,13 @@ public final class ThresholdEvaluator {
     public ThresholdEvaluator(
             Scenario scenario,
             List<FaultWindow> faults,
+            List<StepOutcome> steps,
             List<Samples> loads,
             EventCounts events,
             Samples.Window span) {
         this.scenario = scenario;
         this.windows = new Windows(scenario, faults, span.fromNanos(), span.untilNanos());
+        this.steps = List.copyOf(steps);
         this.loads = List.copyOf(loads);
         this.events = events;
 
@@ -128,6 +135,12 @@ public final class ThresholdEvaluator {
                 measured = "nothing to compare with before the first step";
             }
         }
+        Optional<String> cut = cutShort(threshold, named);
+        if (cut.isPresent() && (outcome == Outcome.HELD) != isLower(threshold)) {
+            // It would have taken longer, by how much nobody knows.
+            outcome = Outcome.UNKNOWN;
+            measured += ", but " + cut.get();
+        }
         return new ThresholdResult(
                 threshold,
                 named.step(),
@@ -188,11 +201,10 @@ public final class ThresholdEvaluator {
     private static ThresholdResult notOver(
             Threshold threshold, Windows.Named named, long atLeastNanos) {
         Bound.Comparison comparison = threshold.bound().comparison();
-        boolean isLower =
-                comparison == Bound.Comparison.MORE || comparison == Bound.Comparison.AT_LEAST;
         boolean isMet = threshold.bound() instanceof Bound.Absolute absolute
                 && comparison.holds(atLeastNanos, absolute.limit());
-        Outcome outcome = !isLower ? Outcome.BROKEN : isMet ? Outcome.HELD : Outcome.UNKNOWN;
+        Outcome outcome =
+                !isLower(threshold) ? Outcome.BROKEN : isMet ? Outcome.HELD : Outcome.UNKNOWN;
         return new ThresholdResult(
                 threshold,
                 named.step(),
@@ -202,6 +214,29 @@ public final class ThresholdEvaluator {
                 named.window().fromNanos(),
                 named.window().untilNanos(),
                 OptionalLong.of(named.window().fromNanos()));
+    }
+
+    private static boolean isLower(Threshold threshold) {
+        Bound.Comparison comparison = threshold.bound().comparison();
+        return comparison == Bound.Comparison.MORE || comparison == Bound.Comparison.AT_LEAST;
+    }
+
+    /** What ended the drain or the start whose duration is bounded, before that was done. */
+    private Optional<String> cutShort(Threshold threshold, Windows.Named named) {
+        if (!(threshold.metric() instanceof Metric.StepDuration)) {
+            return Optional.empty();
+        }
+        List<String> ids = scenario.steps(named.step()).stream()
+                .filter(step -> step.verb() instanceof ProcessVerb.Drain
+                        || step.verb() instanceof ProcessVerb.Stop
+                        || step.verb() instanceof ProcessVerb.Restart)
+                .map(TimelineStep::id)
+                .toList();
+        return steps.stream()
+                .filter(step ->
+                        step.ending() == StepOutcome.Ending.OVERLAPPED && ids.contains(step.step()))
+                .map(StepOutcome::detail)
+                .findFirst();
     }
 
     private static Outcome held(boolean holds) {
@@ -263,12 +298,9 @@ public final class ThresholdEvaluator {
     private Optional<Samples> samplesOf(Metric.OfLoad metric, Threshold threshold) {
         return loads.stream()
                 .filter(samples -> samples.load().equals(metric.load()))
-                .filter(samples -> threshold.scope().virtualCluster().isEmpty()
-                        || threshold
-                                .scope()
-                                .virtualCluster()
-                                .get()
-                                .equals(samples.virtualCluster()))
+                .filter(samples -> threshold.scope().virtualCluster().stream()
+                        .allMatch(place -> ClusterSpec.isServedBy(
+                                scenario.clusters(), samples.virtualCluster(), place)))
                 .findFirst();
     }
 
