@@ -21,6 +21,7 @@ import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.grammar.KeyPath;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.ShellWord;
 
@@ -136,7 +137,13 @@ public final class BlameCommand implements Callable<Integer> {
     /** The run as {@code replay} takes it: its folder, or its file with all that changes it. */
     private String named(Failing failing, Variant failed) {
         boolean isFolder = Files.isDirectory(target);
-        if (failing.recorded().isPresent() && choosing(failed).isEmpty()) {
+        // Which faults a swarm leaves in depends on all values that are compared.
+        boolean isDrawnForAll = !isFolder
+                && failing.flags().contains("--swarm")
+                && failed.choices().stream()
+                        .anyMatch(choice -> choice.path().equals(ScenarioKeys.FAULTS.name()));
+        List<String> choosing = isDrawnForAll ? List.of() : choosing(failed);
+        if (failing.recorded().isPresent() && choosing.isEmpty()) {
             return ShellWord.of(target);
         }
         // A folder is replayed with all its variants, one of a crash not at all; its file has the
@@ -146,7 +153,7 @@ public final class BlameCommand implements Callable<Integer> {
                 "--seed",
                 String.valueOf(failing.file().seed())));
         words.addAll(isFolder ? List.of() : failing.flags());
-        choosing(failed).stream().filter(flag -> !words.contains(flag)).forEach(words::add);
+        choosing.stream().filter(flag -> !words.contains(flag)).forEach(words::add);
         return String.join(" ", words);
     }
 

@@ -4,6 +4,8 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
@@ -196,6 +198,12 @@ record Rewritten(
                         .map(other -> redrawn(own, other, fromNanos))
                         .or(() -> Optional.of(own).filter(kept -> stays))
                         .ifPresent(steps::add);
+            } else if (own.id().equals(own.group())
+                    && namesake(own, others).isEmpty()
+                    && faultsEndedBy(own, scenario.timeline())
+                            .anyMatch(fault -> isPast(fault, fromNanos))) {
+                // The other seed lacks it only because it lacks the fault.
+                steps.add(own);
             }
         }
         steps.forEach(step -> ids.add(step.id()));
@@ -212,7 +220,21 @@ record Rewritten(
                         other.position()));
             }
         }
+        List<TimelineStep> all = List.copyOf(steps);
+        steps.removeIf(step -> !scenario.timeline().contains(step)
+                && faultsEndedBy(step, others).findAny().isPresent()
+                && faultsEndedBy(step, all).findAny().isEmpty());
         return steps;
+    }
+
+    /** The step that a {@code heal} names, or the pauses that a {@code resume} may end. */
+    private static Stream<TimelineStep> faultsEndedBy(
+            TimelineStep remedy, List<TimelineStep> among) {
+        return among.stream()
+                .filter(fault -> remedy.verb() instanceof Remedy.Heal heal
+                        ? heal.stepId().filter(fault::isCalled).isPresent()
+                        : remedy.verb() instanceof Remedy.Resume
+                                && fault.verb() instanceof MachineFault.Pause);
     }
 
     /** Whether a step of another seed, which waits for no other step, may still come. */

@@ -146,4 +146,28 @@ class RewrittenTest {
     private static int ofKill(Scenario scenario) {
         return scenario.steps("dies").size() + scenario.steps("back").size();
     }
+
+    @Test
+    void a_fault_of_the_past_keeps_its_heal_and_no_heal_comes_without_its_fault() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("a.yaml", """
+                scenario: a
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { at: 4s, id: short, pause: n1 }
+                  - { at: 6s, id: back, heal: short }
+                  - { at: 7s, id: still, pause: n2, for: 1s }
+                """, Overrides.NONE).swarming();
+        for (long seed = 1; seed <= 10; seed++) {
+            Rewritten written =
+                    new Rewritten(file.scenarios(seed).get(0), Optional.of(file), "", List.of());
+            for (long future = 11; future <= 20; future++) {
+                List<String> ids =
+                        written.from(new Reseeding(5 * SECOND, future)).timeline().stream()
+                                .map(TimelineStep::id)
+                                .toList();
+
+                assertThat(ids.contains("back")).as("%s", ids).isEqualTo(ids.contains("short"));
+            }
+        }
+    }
 }

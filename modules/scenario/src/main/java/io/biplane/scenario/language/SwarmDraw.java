@@ -42,8 +42,8 @@ final class SwarmDraw {
     private final Tree file;
     private final List<Long> seeds;
 
-    /** The first variant; all have their mark, and each step on the same side of it. */
-    private final Tree variant;
+    /** All have their mark, and each step on the same side of it. */
+    private final List<Tree> variants;
 
     /** Its seed draws conditions, and the steps that may fire before it. */
     private final Optional<Fork> fork;
@@ -80,8 +80,10 @@ final class SwarmDraw {
     private SwarmDraw(Tree file, List<Long> seeds) {
         this.file = file;
         this.seeds = seeds;
-        this.variant = Variants.of(file, new ReadContext(0)).get(0).tree();
-        this.fork = Forks.of(variant);
+        this.variants = Variants.of(file, new ReadContext(0)).stream()
+                .map(each -> each.tree())
+                .toList();
+        this.fork = Forks.of(variants.get(0));
         this.compared = KeyPath.comparedIn(file);
     }
 
@@ -151,8 +153,14 @@ final class SwarmDraw {
         List<String> gone = new ArrayList<>(ids(all).stream()
                 .filter(id -> random("omit." + id, seeds).chance(0.5))
                 .toList());
-        // What waits for another step may never come; a seed without any fault would tell nothing.
-        List<Tree> left = all.stream().filter(this::isLeftIn).toList();
+        for (Tree each : variants) {
+            keepOne(all, all.stream().filter(step -> isLeftIn(step, each)).toList(), gone, seeds);
+        }
+        return gone;
+    }
+
+    /** What waits for another step may never come; a run without any fault would tell nothing. */
+    private void keepOne(List<Tree> all, List<Tree> left, List<String> gone, List<Long> seeds) {
         boolean hasFaults = left.stream().anyMatch(SwarmDraw::isFault);
         List<Tree> worth =
                 left.stream().filter(step -> isFault(step) || !hasFaults).toList();
@@ -170,7 +178,6 @@ final class SwarmDraw {
         if (!firm.isEmpty() && gone.containsAll(firm)) {
             gone.remove(firm.get(random("omit", seeds).nextInt(firm.size())));
         }
-        return gone;
     }
 
     private List<String> notWaiting(List<Tree> steps, Predicate<Tree> mayGo) {
@@ -195,24 +202,24 @@ final class SwarmDraw {
     }
 
     /** Whether the keys {@code faults} and {@code omit} let a step be carried out. */
-    private boolean isLeftIn(Tree step) {
+    private boolean isLeftIn(Tree step, Tree variant) {
         String verb = StepIds.verb(step).orElse("");
-        List<String> omitted = words(ScenarioKeys.OMIT.name());
-        return (file.at(ScenarioKeys.FAULTS.name()).isEmpty()
-                        || words(ScenarioKeys.FAULTS.name()).contains(verb))
+        List<String> omitted = words(file, ScenarioKeys.OMIT.name());
+        return (variant.at(ScenarioKeys.FAULTS.name()).isEmpty()
+                        || words(variant, ScenarioKeys.FAULTS.name()).contains(verb))
                 && !omitted.contains(verb)
                 && !omitted.contains(StepIds.written(step).orElse(""));
     }
 
-    private List<Tree> items(String key) {
-        return file.at(key)
+    private static List<Tree> items(Tree tree, String key) {
+        return tree.at(key)
                 .map(written ->
                         written instanceof Tree.Sequence list ? list.items() : List.of(written))
                 .orElse(List.of());
     }
 
-    private List<String> words(String key) {
-        return items(key).stream()
+    private static List<String> words(Tree tree, String key) {
+        return items(tree, key).stream()
                 .filter(Tree.Scalar.class::isInstance)
                 .flatMap(words -> Arrays.stream(((Tree.Scalar) words).text().split(",")))
                 .map(String::strip)
@@ -225,6 +232,7 @@ final class SwarmDraw {
     }
 
     private boolean isBehindFork(Tree step) {
+        Tree variant = variants.get(0);
         Tree asRun = StepKeys.stepsOf(variant).get(StepKeys.stepsOf(file).indexOf(step));
         return fork.filter(at -> Forks.isBehind(asRun, StepKeys.stepsOf(variant), at))
                 .isPresent();
@@ -239,7 +247,7 @@ final class SwarmDraw {
             gone.removeAll(ids(own));
             gone.addAll(gone(own, seeds));
         }
-        List<Tree> omitted = new ArrayList<>(items(ScenarioKeys.OMIT.name()));
+        List<Tree> omitted = new ArrayList<>(items(file, ScenarioKeys.OMIT.name()));
         gone.forEach(id -> omitted.add(scalar(id)));
         if (!gone.isEmpty()) {
             set(ScenarioKeys.OMIT.name(), new Tree.Sequence(omitted, file.position()));

@@ -336,4 +336,13 @@ final class SwarmDrawTest {
         }
         return subsets;
     }
+
+    @Test
+    void each_compared_kind_of_fault_keeps_one() throws Exception {
+        for (long seed = 1; seed <= 30; seed++) {
+            assertThat(file("compare: { faults: [kill, partition] }").scenarios(seed))
+                    .map(SwarmDrawTest::groups)
+                    .containsExactly("dies", "cut");
+        }
+    }
 }
