@@ -53,6 +53,9 @@ final class Link {
     private final PriorityQueue<LateReset> lateResets = new PriorityQueue<>(
             Comparator.comparingLong(LateReset::arrivesAtNanos).reversed());
 
+    /** Each sends a reset on that is held on the way; its sender keeps none. */
+    private final List<Runnable> heldResets = new ArrayList<>();
+
     private LinkSpec spec;
     private long sendingUntilNanos;
 
@@ -188,8 +191,16 @@ final class Link {
         }
     }
 
-    /** What was held on the way gets through now. */
+    /** Keeps a reset until {@link #letGo}. */
+    void hold(Runnable sendOn) {
+        heldResets.add(sendOn);
+    }
+
+    /** What was held on the way gets through now; resets first, as they end what came before. */
     void letGo() {
+        List<Runnable> resets = List.copyOf(heldResets);
+        heldResets.clear();
+        resets.forEach(Runnable::run);
         tcp.letGo();
         sessions.values().forEach(TcpSender::letGo);
         dials.forEach(TcpSender::letGo);

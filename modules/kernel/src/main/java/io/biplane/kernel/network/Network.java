@@ -456,6 +456,8 @@ public final class Network {
             link.schedule(tcp, packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else if (!isReset) {
             tcp.send(packet, passage, false);
+        } else if (rules.holds(link)) {
+            link.hold(() -> pass(link, packet, passage));
         } else {
             // Nobody sends a reset again: it answers what is.
             link.lost(packet, reason(link.from(), packet.to));

@@ -17,6 +17,9 @@ final class Rules {
 
     private final List<ActiveRule> losses = new ArrayList<>();
 
+    /** Those of {@link #losses} that end by letting go of what they have kept back. */
+    private final List<ActiveRule> holds = new ArrayList<>();
+
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
 
     Rules(EventLoop loop) {
@@ -74,6 +77,7 @@ final class Rules {
         if (inForce.remove(rule)) {
             judges.remove(rule);
             losses.remove(rule);
+            holds.remove(rule);
             loop.trace().fault(loop.nowNanos(), "", "network.heal", rule.name());
             rule.ended();
         }
@@ -146,9 +150,18 @@ final class Rules {
 
     /** Lets nothing through between two groups of hosts, as long as it is in force. */
     ActiveRule hold(TreeSet<String> left, TreeSet<String> right) {
-        return lose(
+        ActiveRule hold = lose(
                 "hold(" + String.join(",", left) + "|" + String.join(",", right) + ")",
                 (from, to) -> isAcross(left, right, from, to) ? 1 : 0);
+        holds.add(hold);
+        return hold;
+    }
+
+    /** Whether what goes over a link waits on the way. */
+    boolean holds(Link link) {
+        return holds.stream()
+                .anyMatch(
+                        hold -> hold.loss().share(link.from().name(), link.to().name()) > 0);
     }
 
     static boolean isAcross(TreeSet<String> left, TreeSet<String> right, String from, String to) {
