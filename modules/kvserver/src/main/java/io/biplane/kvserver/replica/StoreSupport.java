@@ -64,6 +64,25 @@ final class StoreSupport implements LeaderSupport {
     }
 
     @Override
+    public boolean wouldBeSupportedBy(ReplicaId follower) {
+        SupportView view = context.node().views().support().current();
+        if (!isWanted() || !asksForPromises() || view.isHeldBack()) {
+            return true;
+        }
+        Timestamp now = context.node().views().clock().peek();
+        return peers.nodeOf(follower)
+                .flatMap(view::from)
+                .filter(support -> support.expiration().isAfter(now))
+                .isPresent();
+    }
+
+    /** A lease ends the max offset before its support. */
+    @Override
+    public long usefulPromiseNanos() {
+        return 2 * context.node().settings().config().maxOffsetNanos();
+    }
+
+    @Override
     public long epochSupporting(ReplicaId leader) {
         SupportView view = context.node().views().support().current();
         Optional<NodeId> node = peers.nodeOf(leader);

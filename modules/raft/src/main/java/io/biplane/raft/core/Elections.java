@@ -46,7 +46,7 @@ final class Elections {
         if (s.fortification.mustRelease()) {
             s.fortification.release();
         }
-        if (mayCampaignByItself() && !hasUnappliedChange()) {
+        if (mayCampaignByItself() && !hasUnappliedChange() && s.fortification.wouldBeSupported()) {
             campaign(nowNanos);
         } else {
             s.roles.restartElectionTimer(nowNanos);

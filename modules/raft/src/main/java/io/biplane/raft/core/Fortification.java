@@ -113,8 +113,8 @@ final class Fortification {
      * Until when a quorum of the present configuration supports this leader, 0 for no quorum; falls
      * when the configuration changes.
      *
-     * <p>A leader that is a quorum by itself promises no more than one election timeout. It could
-     * keep a longer promise, but the next configuration may need others, who never made it.
+     * <p>A leader that is a quorum by itself promises one election timeout, if that is of use. It
+     * could keep a longer promise, but the next configuration may need others, who never made it.
      */
     private long presentSupportNanos(long nowNanos) {
         return presentSupportNanos(nowNanos, false);
@@ -123,7 +123,11 @@ final class Fortification {
     /** @param isWatched whether somebody asks who is no part of the run */
     private long presentSupportNanos(long nowNanos, boolean isWatched) {
         long reached = s.tracker.reachedByQuorum(progress -> supportOf(progress, isWatched));
-        return reached == Long.MAX_VALUE ? nowNanos + s.config.timing().timeoutNanosMin() : reached;
+        return reached == Long.MAX_VALUE
+                ? nowNanos
+                        + Math.max(
+                                s.config.timing().timeoutNanosMin(), s.support.usefulPromiseNanos())
+                : reached;
     }
 
     /**
@@ -230,6 +234,19 @@ final class Fortification {
     }
 
     // ---- follower
+
+    /**
+     * Whether a quorum's stores would back this replica. One that wins without them holds no lease,
+     * and keeps those from standing that could. Source: CockroachDB {@code raft.hup}.
+     */
+    boolean wouldBeSupported() {
+        return !isOn()
+                || s.tracker.reachedByQuorum(member -> member.replica().is(s.self)
+                                        || s.support.wouldBeSupportedBy(member.replica())
+                                ? 1
+                                : 0)
+                        > 0;
+    }
 
     void onFortify(Fortify m, long nowNanos) {
         s.replication.followSender(m.from(), nowNanos);

@@ -41,6 +41,22 @@ public interface LeaderSupport {
     }
 
     /**
+     * Whether {@code follower}'s store would back this replica as a leader: it supports this store
+     * at present, or this replica's lease would need no support.
+     */
+    default boolean wouldBeSupportedBy(ReplicaId follower) {
+        return true;
+    }
+
+    /**
+     * For how long a promise has to last at least to be of use to a lease, in nanoseconds; a leader
+     * that is a quorum by itself gives itself no shorter one.
+     */
+    default long usefulPromiseNanos() {
+        return 0;
+    }
+
+    /**
      * Until when {@code follower}'s store supports this store in {@code epoch}; 0 if it does not.
      */
     long supportedUntilNanos(ReplicaId follower, long epoch);
