@@ -52,6 +52,11 @@ final class TableStore implements KvConnection {
         }
 
         @Override
+        public boolean buffersValueIn(Span span) {
+            return false;
+        }
+
+        @Override
         public void put(Key key, byte[] value) {
             table.put(key, value);
         }

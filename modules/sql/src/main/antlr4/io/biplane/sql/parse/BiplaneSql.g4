@@ -445,6 +445,7 @@ MATCH : '~' ; NOT_MATCH : '!~' ; MATCH_ANY_CASE : '~*' ; NOT_MATCH_ANY_CASE : '!
 PLACEHOLDER : '$' [0-9]+ ;
 INTEGER : [0-9]+ ;
 DECIMAL_NUMBER : ([0-9]+ '.' [0-9]* | '.' [0-9]+) EXPONENT? | [0-9]+ EXPONENT ;
+NUMBER_WITH_JUNK : (INTEGER | DECIMAL_NUMBER) [a-z_] ;
 fragment EXPONENT : 'e' [+\-]? [0-9]+ ;
 
 HEX_LITERAL : 'x\'' ~'\''* '\'' ;

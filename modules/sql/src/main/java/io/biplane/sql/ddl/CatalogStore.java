@@ -82,6 +82,15 @@ public final class CatalogStore {
                 CatalogKeys.descriptor(tenantPrefix, table.id()), DescriptorCodec.encode(table));
     }
 
+    /**
+     * Whether a table that {@code transaction} has made has no rows. Nobody else can have written
+     * any, and a read of its range could not be validated by a commit in that of the descriptors.
+     */
+    boolean isOwnEmpty(KvTransaction transaction, TableDescriptor table) {
+        return !transaction.buffersValueIn(
+                new StoredTable(tenantPrefix, table).primary().span());
+    }
+
     /** Whether {@code table} has no rows; at commit it still has none. */
     Promise<Boolean> isEmpty(KvTransaction transaction, TableDescriptor table) {
         return anyRow(

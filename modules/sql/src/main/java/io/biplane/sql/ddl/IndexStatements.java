@@ -139,6 +139,8 @@ final class IndexStatements {
     }
 
     private Promise<Boolean> isEmpty(TableDescriptor table, KvTransaction transaction) {
-        return looks.isPresent() ? looks.get().apply(table) : store.isEmpty(transaction, table);
+        return looks.isPresent()
+                ? looks.get().apply(table)
+                : Promise.ready(store.isOwnEmpty(transaction, table));
     }
 }

@@ -37,6 +37,7 @@ public enum Unsupported {
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),
     DESCENDING_KEY(
             "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
+    INTERVAL_FIELD("a field behind an interval", "Write the unit into the text: INTERVAL '1 day'."),
     INDEX_WITH_ROWS(
             "%s on a table with rows", "Create the index with the table, or before its first row."),
     INDEX_IN_TRANSACTION(

@@ -53,6 +53,11 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public boolean buffersValueIn(Span span) {
+        return inner.buffersValueIn(span);
+    }
+
+    @Override
     public void put(Key key, byte[] value) {
         countWrite(key.length() + value.length);
         inner.put(key, value);

@@ -36,6 +36,9 @@ public interface KvTransaction {
      */
     Promise<ScanPage> scan(Span span, int maxRows, boolean reverse);
 
+    /** Whether a value is buffered for a key in {@code span}. Nothing is read. */
+    boolean buffersValueIn(Span span);
+
     /** Buffers a write, whether or not the key exists. */
     void put(Key key, byte[] value);
 

@@ -205,9 +205,20 @@ final class QueryBuilder {
         if (value.anyName() != null) {
             alias = Optional.of(Names.text(value.anyName()));
         } else if (value.bareAlias() != null) {
+            refuseIntervalField(value);
             alias = Optional.of(Names.text(value.bareAlias()));
         }
         return new Query.Value(exprs.expr(value.expr()), alias);
+    }
+
+    /** Taken for an alias, the DAY of {@code INTERVAL '1' DAY} would leave a second. */
+    private static void refuseIntervalField(BiplaneSqlParser.ExprItemContext item) {
+        if (item.bareAlias().getText().matches("(?i)year|month|day|hour|minute|second")
+                && item.expr().getText().matches("(?is).*(::interval|intervale?'[^']*')")) {
+            throw Unsupported.INTERVAL_FIELD
+                    .at(Names.position(item.bareAlias()))
+                    .toException();
+        }
     }
 
     private Source source(BiplaneSqlParser.TableRefContext context) {

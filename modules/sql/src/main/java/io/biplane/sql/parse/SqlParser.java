@@ -99,6 +99,7 @@ public final class SqlParser {
         String what = switch (token.getType()) {
             case BiplaneSqlLexer.UNTERMINATED_STRING -> "unterminated quoted string";
             case BiplaneSqlLexer.UNTERMINATED_IDENTIFIER -> "unterminated quoted identifier";
+            case BiplaneSqlLexer.NUMBER_WITH_JUNK -> "trailing junk after numeric literal";
             default -> "syntax error";
         };
         return new SqlException(

@@ -101,7 +101,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public void setVariable(String name, String value, boolean isLocal) {
-        settings.set(new Name(name, 0), value, isLocal);
+        settings.setAmidStatement(new Name(name, 0), value, isLocal);
     }
 
     /** Where nobody knows more: the two that every virtual cluster has, and who asks. */

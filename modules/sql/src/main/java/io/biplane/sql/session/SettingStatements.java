@@ -34,7 +34,7 @@ final class SettingStatements {
             set.isReadOnly().ifPresent(isReadOnly -> {
                 if (set.isForSession()) {
                     String value = isReadOnly ? "on" : "off";
-                    set(new Name("default_transaction_read_only", 0), value, false);
+                    set(new Name("default_transaction_read_only", 0), value, scope(false));
                 } else {
                     transaction.setReadOnly(isReadOnly, set.position());
                 }
@@ -43,16 +43,20 @@ final class SettingStatements {
         }
         Statement.SetVariable set = (Statement.SetVariable) statement;
         if (set.value().isPresent()) {
-            set(set.variable(), set.value().get(), set.isLocal());
+            set(set.variable(), set.value().get(), scope(set.isLocal()));
             return StatementResult.done("SET", work);
         }
         variables.reset(set.variable(), scope(set.isLocal()));
         return StatementResult.done(set.isLocal() ? "SET" : "RESET", work);
     }
 
-    /** Sets one variable, for the transaction alone if {@code isLocal}. */
-    void set(Name variable, String value, boolean isLocal) {
-        variables.set(variable, value, scope(isLocal));
+    /** As {@code set_config} does: the rest of its statement may still fail, and undo it. */
+    void setAmidStatement(Name variable, String value, boolean isLocal) {
+        set(variable, value, isLocal ? Scope.TRANSACTION : Scope.SESSION_IN_TRANSACTION);
+    }
+
+    private void set(Name variable, String value, Scope scope) {
+        variables.set(variable, value, scope);
         if (variable.text()
                 .toLowerCase(Locale.ROOT)
                 .equals(SessionVariables.TRANSACTION_READ_ONLY)) {

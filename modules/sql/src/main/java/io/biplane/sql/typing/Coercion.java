@@ -17,6 +17,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -183,6 +184,11 @@ public final class Coercion {
      * {@code textanycat}.
      */
     private static boolean areTexts(Kind a, Kind b) {
+        if (a == JsonbKind.JSONB && b == Kind.UNKNOWN
+                || a == Kind.UNKNOWN && b == JsonbKind.JSONB) {
+            // There the literal is JSON, too, and the two are merged.
+            return false;
+        }
         return a.element().isPresent() || b.element().isPresent()
                 ? isText(a.element().orElse(a)) && isText(b.element().orElse(b))
                 : isText(a) || isText(b);

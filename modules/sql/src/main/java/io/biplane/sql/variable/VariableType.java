@@ -83,8 +83,7 @@ enum VariableType {
                 yield lower;
             }
             case TIME_ZONE ->
-                TimeZones.find(value)
-                        .map(TimeZones::name)
+                TimeZones.shown(value)
                         .orElseThrow(() -> invalid(variable, value, "requires a time zone"));
             case DATE_STYLE ->
                 DateStyles.normalized(value)

@@ -148,6 +148,11 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public boolean buffersValueIn(Span span) {
+        return writes.hasValueIn(span);
+    }
+
+    @Override
     public void put(Key key, byte[] value) {
         checkOpen();
         writes.put(key, value);

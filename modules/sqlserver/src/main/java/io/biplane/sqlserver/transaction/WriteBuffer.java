@@ -45,6 +45,11 @@ final class WriteBuffer {
         return writes.containsKey(key);
     }
 
+    boolean hasValueIn(Span span) {
+        return writes.subMap(span.start(), span.end()).values().stream()
+                .anyMatch(write -> write.value().isPresent());
+    }
+
     Optional<byte[]> value(Key key) {
         return writes.get(key).value();
     }

@@ -72,4 +72,28 @@ class SchemaChangesTest {
             assertThat(first.execute("SELECT k FROM t").rows().toString()).isEqualTo("[[1]]");
         }
     }
+
+    @Test
+    void when_aTransactionMakesATableAndItsIndex_then_itCommitsUnlessItHasWrittenRows() {
+        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
+            TestClient client = test.client("c1");
+            client.connect("n1", "main");
+            client.execute("BEGIN");
+            client.execute("CREATE TABLE t (k INT8 PRIMARY KEY, v STRING)");
+            assertThat(client.execute("CREATE INDEX by_v ON t (v)").error()).isEmpty();
+            assertThat(client.execute("COMMIT").error()).isEmpty();
+            assertThat(client.execute("INSERT INTO t VALUES (1, 'a')").error()).isEmpty();
+            assertThat(client.execute("SELECT k FROM t WHERE v = 'a'").rows().toString())
+                    .isEqualTo("[[1]]");
+
+            client.execute("BEGIN");
+            client.execute("CREATE TABLE u (k INT8 PRIMARY KEY, v STRING)");
+            client.execute("INSERT INTO u VALUES (1, 'a')");
+            assertThat(client.execute("CREATE INDEX ON u (v)")
+                            .error()
+                            .orElseThrow()
+                            .message())
+                    .contains("on a table with rows");
+        }
+    }
 }

@@ -80,7 +80,8 @@ final class IntervalText {
         Matcher matcher = PART.matcher(parts);
         int end = 0;
         while (end < parts.length()) {
-            if (!matcher.region(end, parts.length()).lookingAt() || !addPart(matcher, sum)) {
+            if (!matcher.region(end, parts.length()).lookingAt()
+                    || !addPart(matcher, parts.substring(matcher.end()), sum)) {
                 return false;
             }
             end = matcher.end();
@@ -91,7 +92,7 @@ final class IntervalText {
         return end > 0;
     }
 
-    private static boolean addPart(Matcher part, Sum sum) {
+    private static boolean addPart(Matcher part, String rest, Sum sum) {
         boolean isNegative = "-".equals(part.group("sign"));
         if (part.group("hours") != null) {
             String seconds = part.group("seconds") == null ? "0" : part.group("seconds");
@@ -104,7 +105,7 @@ final class IntervalText {
             sum.add(Field.MICROS, isNegative ? micros.negate() : micros);
             return true;
         }
-        String name = part.group("unit") == null ? "second" : part.group("unit");
+        String name = part.group("unit") == null ? impliedUnit(rest) : part.group("unit");
         Unit unit = UNITS.get(name);
         if (unit == null) {
             return false;
@@ -113,6 +114,15 @@ final class IntervalText {
                 new BigDecimal(part.group("number")).multiply(BigDecimal.valueOf(unit.size()));
         sum.add(unit.field(), isNegative ? size.negate() : size);
         return true;
+    }
+
+    /** Of a number without one: seconds at the end, days before a time, else none. */
+    private static String impliedUnit(String rest) {
+        if (rest.isEmpty()) {
+            return "second";
+        }
+        Matcher next = PART.matcher(rest);
+        return next.lookingAt() && next.group("hours") != null ? "day" : "";
     }
 
     private static boolean readIso(String text, Sum sum) {
