@@ -190,6 +190,11 @@ public abstract class Kind {
         return false;
     }
 
+    /** Whether PostgreSQL's {@code ||} merges two values, where otherwise it joins their texts. */
+    public boolean isMergedByConcat() {
+        return false;
+    }
+
     /** The value that {@code text} writes in a session with {@code style}. */
     public Object parse(String text, TextStyle style) {
         return parse(text);

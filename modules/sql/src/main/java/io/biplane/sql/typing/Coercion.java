@@ -17,7 +17,6 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -184,9 +183,9 @@ public final class Coercion {
      * {@code textanycat}.
      */
     private static boolean areTexts(Kind a, Kind b) {
-        if (a == JsonbKind.JSONB && b == Kind.UNKNOWN
-                || a == Kind.UNKNOWN && b == JsonbKind.JSONB) {
-            // There the literal is JSON, too, and the two are merged.
+        if (a.isMergedByConcat() && b == Kind.UNKNOWN
+                || a == Kind.UNKNOWN && b.isMergedByConcat()) {
+            // There the literal is of that type, too.
             return false;
         }
         return a.element().isPresent() || b.element().isPresent()

@@ -351,8 +351,8 @@ final class AdminVerbs {
                 values.add(
                         row.isNull(i)
                                 ? "NULL"
-                                : kind == Kind.BOOL
-                                        ? String.valueOf(row.value(i))
+                                : row.value(i) instanceof Boolean truth
+                                        ? truth.toString()
                                         : Datums.format(kind, row.value(i)));
             }
             rows.add(values);

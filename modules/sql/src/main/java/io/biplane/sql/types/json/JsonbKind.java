@@ -125,4 +125,9 @@ public final class JsonbKind extends Kind {
     public boolean hasEqualVariants() {
         return true;
     }
+
+    @Override
+    public boolean isMergedByConcat() {
+        return true;
+    }
 }

@@ -97,11 +97,7 @@ public final class ThresholdEvaluator {
         }
         OptionalDouble value = measure(threshold, named);
         Outcome outcome = Outcome.UNKNOWN;
-        String measured = named.window().fromNanos() < named.window().untilNanos()
-                ? "no operations"
-                : threshold.scope().window() instanceof Scope.Before
-                        ? "the warm-up was not over when the step fired"
-                        : "the steps left no time to measure";
+        String measured = whyUnmeasured(threshold, named.window());
         OptionalDouble compared = OptionalDouble.empty();
         if (value.isPresent() && threshold.bound() instanceof Bound.Absolute absolute) {
             compared = value;
@@ -150,6 +146,15 @@ public final class ThresholdEvaluator {
                 named.window().fromNanos(),
                 named.window().untilNanos(),
                 value.isPresent() ? whereWorst(threshold, named.window()) : OptionalLong.empty());
+    }
+
+    private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
+        if (window.fromNanos() < window.untilNanos()) {
+            return "no operations";
+        }
+        return threshold.scope().window() instanceof Scope.Before
+                ? "the warm-up was not over when the step fired"
+                : "the steps left no time to measure";
     }
 
     /** Whether a bound would hold without the operations that the run's end has cut off. */
