@@ -25,6 +25,8 @@ final class RangeWatch {
     boolean begunBeyondLimit;
     /** Highest lease sequence a request was evaluated under. */
     long servedSequence;
+    /** Of the last lease that was handed over by one who knew of no drain of its target. */
+    long unawareSequence;
     /** Who served under it. */
     NodeId server;
     /**

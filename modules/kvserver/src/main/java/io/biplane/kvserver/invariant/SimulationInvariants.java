@@ -14,6 +14,7 @@ import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
+import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.replica.ReplicaObserver;
@@ -88,8 +89,8 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     /**
      * Of a node that says that its drain is done: it serves and leads no range that has another
-     * voter, and nobody gives it a lease while it is drained. It may take one itself: when nobody
-     * else of a range is left that could lead, a drained node does. Source: CockroachDB
+     * voter, and nobody who has heard of its drain gives it a lease. It may take one itself: when
+     * nobody else of a range is left that could lead, a drained node does. Source: CockroachDB
      * {@code requestLeaseLocked}, which lets a draining store take a lease when it leads.
      */
     public void drained(NodeId node) {
@@ -275,11 +276,20 @@ public final class SimulationInvariants implements ReplicaObserver {
             watch.begunSequence = lease.sequence();
             watch.begunBeyondLimit = !clocks.keepLimit() || clocks.isBeyond(lease.start());
             checkCount++;
-            if (isHandedOver && drained.contains(lease.holder())) {
+            if (isHandedOver
+                    && drained.contains(lease.holder())
+                    && watch.unawareSequence != lease.sequence()) {
                 throw new InvariantViolation(lease.holder() + " has drained, and gets lease "
                         + lease.sequence() + " of " + range);
             }
             checkAlone(range, watch, lease.holder(), " may serve ", lease.sequence());
+        }
+    }
+
+    @Override
+    public void handsOver(RangeId range, Lease next, LivenessView known) {
+        if (!known.isDraining(next.holder())) {
+            watch(range).unawareSequence = next.sequence();
         }
     }
 

@@ -257,8 +257,10 @@ public final class LeaseCore {
 
     /**
      * The lease the holder proposes to hand over to {@code target}; it stops serving before it
-     * proposes. A leader lease cannot be given to a follower, so the target gets an expiration
-     * lease and switches once it leads. Source: CockroachDB {@code leases/build.go}, transfers.
+     * proposes. The target gets an expiration lease and switches once it leads: a leader lease
+     * cannot be given to a follower, and an epoch lease would stay with one that never takes it up,
+     * as long as its node is live. Source: CockroachDB {@code leases/build.go}, transfers, and
+     * {@code kv.transfer_expiration_leases_first.enabled}.
      *
      * @return empty when this replica does not hold a valid lease or the target is not surely alive
      */
@@ -270,8 +272,6 @@ public final class LeaseCore {
         if (!context.liveness().isLive(target, context.now())) {
             return Optional.empty();
         }
-        LeaseKind kind =
-                context.wanted() == LeaseKind.LEADER ? LeaseKind.EXPIRATION : context.wanted();
-        return Optional.of(grant(lease, context, target, kind));
+        return Optional.of(grant(lease, context, target, LeaseKind.EXPIRATION));
     }
 }

@@ -295,6 +295,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
 
     void onSnapshotEnded(SnapshotTransfers.Ended ended) {
         group.onSnapshotEnded(ended);
+        changer.onSnapshotEnded(ended);
     }
 
     void onEngineSynced(long appliedIndex) {

@@ -274,6 +274,7 @@ final class Leasing {
             return next;
         }
         successor = next;
+        context.observer().handsOver(context.range(), next.get(), view().liveness());
         if (context.node().settings().plantedBug() == PlantedKvBug.SERVE_DURING_TRANSFER) {
             return next;
         }

@@ -7,6 +7,7 @@ import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.member.ReplicationLag;
 import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.ProposalResult;
@@ -48,7 +49,10 @@ final class MemberChanger {
         void handOverLease(NodeId to);
     }
 
-    /** A change is given up after so long without a snapshot on its way. Our choice. */
+    /**
+     * A change is given up after so long without a snapshot on its way, or after its learner's has
+     * failed. Our choice.
+     */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     /**
      * A learner whose node is not live is waited for as long as a restart or a short cut takes. Our
@@ -82,11 +86,26 @@ final class MemberChanger {
      * promised. Each look resets it and finds out anew.
      */
     private boolean isAwaitingSupport;
-    /**
-     * When the change is given up; put off while a snapshot is on its way, whose sender has a
-     * patience of its own.
-     */
-    private long giveUpAtNanos;
+
+    private final Patience patience = new Patience();
+
+    /** When the change is given up. */
+    private static final class Patience {
+        private long untilNanos;
+        private boolean hasSnapshotFailed;
+
+        void begin(long nowNanos) {
+            untilNanos = nowNanos + PATIENCE_NANOS;
+            hasSnapshotFailed = false;
+        }
+
+        /** A transfer has a patience of its own; one failure after another would never end. */
+        void whileSending(long nowNanos) {
+            if (!hasSnapshotFailed) {
+                untilNanos = nowNanos + PATIENCE_NANOS;
+            }
+        }
+    }
 
     MemberChanger(
             ReplicaContext context,
@@ -115,9 +134,15 @@ final class MemberChanger {
             probe.forget();
             isProposing = false;
             isAwaitingSupport = false;
-            giveUpAtNanos = context.nowNanos() + PATIENCE_NANOS;
+            patience.begin(context.nowNanos());
             group.core().wake(context.nowNanos());
             advance();
+        }
+    }
+
+    void onSnapshotEnded(SnapshotTransfers.Ended ended) {
+        if (change.flatMap(Replica.ChangeReplicas::add).equals(Optional.of(ended.node()))) {
+            patience.hasSnapshotFailed = !ended.isDelivered();
         }
     }
 
@@ -137,9 +162,9 @@ final class MemberChanger {
             return;
         }
         if (group.isSendingSnapshots()) {
-            giveUpAtNanos = nowNanos + PATIENCE_NANOS; // a transfer has a patience of its own
+            patience.whileSending(nowNanos);
         }
-        if (nowNanos >= giveUpAtNanos || !group.core().isLeader()) {
+        if (nowNanos >= patience.untilNanos || !group.core().isLeader()) {
             end(false, "given up: leadership or time ran out");
         } else if (!host.isLeaseholder()) {
             end(false, "the lease has moved, and with it the change");
@@ -172,7 +197,7 @@ final class MemberChanger {
         if (change.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        return isAwaitingSupport ? giveUpAtNanos : context.nowNanos() + LOOK_NANOS;
+        return isAwaitingSupport ? patience.untilNanos : context.nowNanos() + LOOK_NANOS;
     }
 
     private void advance() {

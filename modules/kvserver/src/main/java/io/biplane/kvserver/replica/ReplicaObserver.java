@@ -3,8 +3,10 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.Lease;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
+import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
@@ -33,6 +35,9 @@ public interface ReplicaObserver {
 
     /** A replica has left its range for good. */
     default void gone(RangeId range, NodeId node) {}
+
+    /** A holder is about to propose a lease for another node, of which it knows this much. */
+    default void handsOver(RangeId range, Lease next, LivenessView known) {}
 
     /** A replica has applied an entry. */
     default void applied(RangeId range, NodeId node, AppliedEntry entry) {}

@@ -14,6 +14,7 @@ import io.biplane.kvserver.replica.ReplicaStatus;
 import io.biplane.settings.kv.KvConfig;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,9 @@ final class ReplicateQueue implements StoreQueue {
 
     /** Ranges whose turn has run out, in that order: they come behind all others. */
     private final Set<RangeId> overdue = new LinkedHashSet<>();
+
+    /** Nodes that were to get a replica of a range, once for each try, until it is repaired. */
+    private final TreeMap<RangeId, List<NodeId>> tried = new TreeMap<>();
 
     /** The one range whose replicas are being changed; the next waits for its end. */
     private Optional<Order> underWay = Optional.empty();
@@ -130,6 +134,7 @@ final class ReplicateQueue implements StoreQueue {
             overdue.add(range);
         });
         overdue.retainAll(replicas.byRange().keySet());
+        tried.keySet().retainAll(replicas.byRange().keySet());
         List<RangeId> inTurn = new ArrayList<>(replicas.byRange().keySet());
         inTurn.removeAll(overdue);
         inTurn.addAll(overdue);
@@ -145,9 +150,14 @@ final class ReplicateQueue implements StoreQueue {
             Optional<Replica.ChangeReplicas> repair = repair(hosted.descriptor().get(), liveness);
             if (repair.isPresent()) {
                 underWay = Optional.of(new Order(range, nowNanos));
+                repair.get()
+                        .add()
+                        .ifPresent(node -> tried.computeIfAbsent(range, first -> new ArrayList<>())
+                                .add(node));
                 hosted.ref().tell(repair.get());
                 return;
             }
+            tried.remove(range);
         }
     }
 
@@ -198,7 +208,7 @@ final class ReplicateQueue implements StoreQueue {
 
     /**
      * A living node without a replica: where it has the least in common with the others' places,
-     * then the emptiest, then the lowest id.
+     * then the one that was tried least, then the emptiest, then the lowest id.
      */
     private Optional<NodeId> target(
             RangeDescriptor descriptor,
@@ -210,6 +220,7 @@ final class ReplicateQueue implements StoreQueue {
                 .filter(node -> !node.equals(leaving))
                 .map(this::place)
                 .toList();
+        List<NodeId> failed = tried.getOrDefault(descriptor.id(), List.of());
         Optional<NodeId> best = Optional.empty();
         long bestScore = Long.MAX_VALUE;
         for (NodeId node : liveness.records().keySet()) {
@@ -217,7 +228,9 @@ final class ReplicateQueue implements StoreQueue {
                     || state(liveness, node) != NodeState.LIVE) {
                 continue;
             }
-            long score = (place(node).tiersSharedWith(taken) << 32) + counts.getOrDefault(node, 0);
+            long score = (place(node).tiersSharedWith(taken) << 48)
+                    + ((long) Collections.frequency(failed, node) << 24)
+                    + counts.getOrDefault(node, 0);
             if (score < bestScore) {
                 best = Optional.of(node);
                 bestScore = score;

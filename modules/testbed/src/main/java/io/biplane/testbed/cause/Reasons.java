@@ -409,7 +409,11 @@ public final class Reasons {
         List<Holder> holders = step.holders();
         String keys = " held the same keys of " + step.about();
         if (holders.isEmpty()) {
-            return one(step, Kind.LATCH, "earlier operations" + keys);
+            // No client's, so what they waited for is not known; what was done to their node is.
+            List<Cause> chain = new ArrayList<>(one(step, Kind.LATCH, "earlier operations" + keys));
+            troubles.step(step.host(), step.host(), false, step.fromNanos(), step.untilNanos())
+                    .ifPresent(chain::add);
+            return chain;
         }
         String who = holders.size() == 1
                 ? "an operation of " + holders.get(0).client() + keys
