@@ -46,7 +46,7 @@ final class Elections {
         if (s.fortification.mustRelease()) {
             s.fortification.release();
         }
-        if (mayCampaignByItself() && !hasUnappliedChange() && s.fortification.wouldBeSupported()) {
+        if (mayCampaignByItself() && !hasUnappliedChange() && isWorthStanding()) {
             campaign(nowNanos);
         } else {
             s.roles.restartElectionTimer(nowNanos);
@@ -65,7 +65,19 @@ final class Elections {
 
     /** A replica that has yet to apply a committed change does not know the electorate. */
     private boolean hasUnappliedChange() {
-        for (long i = s.log.appliedIndex() + 1; i <= s.log.committedIndex(); i++) {
+        return hasUnappliedChangeUpTo(s.log.committedIndex());
+    }
+
+    /**
+     * With a change in the log that may be committed, the quorum that lacks may be one of the past:
+     * the answers to a campaign tell (docs/decisions/0012).
+     */
+    private boolean isWorthStanding() {
+        return s.fortification.wouldBeSupported() || hasUnappliedChangeUpTo(s.log.lastIndex());
+    }
+
+    private boolean hasUnappliedChangeUpTo(long lastIndex) {
+        for (long i = s.log.appliedIndex() + 1; i <= lastIndex; i++) {
             if (s.log.entry(i).payload() instanceof MembershipChange) {
                 return true;
             }

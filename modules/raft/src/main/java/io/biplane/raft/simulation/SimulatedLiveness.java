@@ -107,6 +107,12 @@ final class SimulatedLiveness {
             }
 
             @Override
+            public boolean wouldBeSupportedBy(ReplicaId follower) {
+                Support support = received.get(self).get(follower);
+                return support != null && support.untilNanos() > group.nowNanos();
+            }
+
+            @Override
             public long supportedUntilNanos(ReplicaId follower, long epoch) {
                 Support support = received.get(self).get(follower);
                 return support == null || support.epoch() != epoch ? 0 : support.untilNanos();

@@ -182,6 +182,13 @@ final class Stage {
             }
 
             @Override
+            public boolean wouldBeSupportedBy(ReplicaId follower) {
+                Support given = support.get(follower + " " + self);
+                // Stories tell only of the support that matters to them.
+                return given == null || given.untilNanos() > nowNanos;
+            }
+
+            @Override
             public long supportedUntilNanos(ReplicaId follower, long epoch) {
                 Support given = support.get(follower + " " + self);
                 return given == null || given.epoch() != epoch ? 0 : given.untilNanos();

@@ -23,14 +23,14 @@
  * membership         membership_simple membership_remove_leader membership_lost
  *                    membership_new_leader
  * joint consensus    membership_replace membership_joint_quorum membership_joint_leader_leaves
- *                    joint_left_behind snapshot_joint
+ *                    joint_left_behind joint_left_behind_without_support snapshot_joint
  * snapshots          snapshot snapshot_lost snapshot_delivered snapshot_doubled snapshot_new_leader
  * read index         read_index read_index_lost read_lease
  * quiescence         quiescence quiescence_lost
  * fortification      fortification fortification_lost fortification_withdrawn fortification_refused
  *                    fortification_leader_removed fortification_alone
  *                    fortification_change_refused fortification_leave_refused
- *                    fortification_cut_off fortification_unsupported
+ *                    fortification_cut_off fortification_unsupported no_campaign_without_support
  * </pre>
  *
  * <p>Left out: chance and time that is not asked for; those are the storms of package
