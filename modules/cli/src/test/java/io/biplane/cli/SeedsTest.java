@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * {@code run --seeds}: each run is the one that {@code --seed} gives, and what is told of all
@@ -231,6 +232,27 @@ class SeedsTest {
         assertThat(session.err())
                 .contains("seed " + bad + " draws what cannot happen", "drawn.yaml:6:");
         assertThat(folder.resolve("store")).doesNotExist();
+    }
+
+    /** Checking them all took minutes of a wide range, which no budget counted. */
+    @Test
+    void when_aSwarmsBudgetIsOver_then_itChecksNoFurtherSeeds() throws Exception {
+        Path drawn = Files.writeString(
+                folder.resolve("drawn.yaml"), SMALL.replace("at: 1s", "at: 1s..10s"));
+        List<String> seeds = new ArrayList<>();
+        long seed = 0;
+        while (seeds.size() < 64) {
+            seed = seedThatLints(drawn, 0, seed + 1);
+            seeds.add(String.valueOf(seed));
+        }
+        seeds.add(String.valueOf(seedThatLints(drawn, 4, seed + 1)));
+        String all = String.join(",", seeds);
+
+        assertThat(session().run("swarm", drawn.toString(), "--seeds", all)).isEqualTo(4);
+        AtomicLong now = new AtomicLong();
+        Session hurried = session().with(() -> now.addAndGet(1_000_000_000L));
+        assertThat(hurried.run("swarm", drawn.toString(), "--seeds", all, "--budget", "1s"))
+                .isEqualTo(3);
     }
 
     /** The node may still be down at the second step; a swarm has lengths of its own. */

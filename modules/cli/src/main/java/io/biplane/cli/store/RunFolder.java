@@ -33,6 +33,14 @@ public record RunFolder(Path root, Path path) {
     /** A new folder for something else than one run; its name ends with {@code what}. */
     public static RunFolder create(Path root, String scenario, String what, Instant now)
             throws IOException {
+        RunFolder folder = prepare(root, scenario, what, now);
+        folder.makeCurrent();
+        return folder;
+    }
+
+    /** The same, but {@code current} stays what it is until {@link #makeCurrent}. */
+    public static RunFolder prepare(Path root, String scenario, String what, Instant now)
+            throws IOException {
         String base = TIME.format(now.atOffset(ZoneOffset.UTC)) + "-" + what;
         // The store's own links have these names.
         Path parent =
@@ -43,9 +51,12 @@ public record RunFolder(Path root, Path path) {
             path = parent.resolve(base + "-" + copy);
         }
         Files.createDirectory(path);
-        RunFolder folder = new RunFolder(root, path);
-        folder.link("current");
-        return folder;
+        return new RunFolder(root, path);
+    }
+
+    /** Lets {@code current} point here. */
+    public void makeCurrent() throws IOException {
+        link("current");
     }
 
     /** Lets {@code latest} point here, and puts the run into the store's list: it is complete. */

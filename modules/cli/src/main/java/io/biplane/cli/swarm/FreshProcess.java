@@ -102,6 +102,10 @@ record FreshProcess(BooleanSupplier interrupted) {
             throw new IOException("its process ended with " + exitCode
                     + " before the run did; what it said is in output.txt there");
         }
+        if (exitCode == ExitCode.USAGE.number()) {
+            throw new IOException(
+                    "its process could not write all of it; what it said is in output.txt there");
+        }
         List<String> digests =
                 run.variants().stream().map(SeedRun.Variant::digest).toList();
         List<String> seen = line.map(ReplayLine::digests).orElse(List.of());

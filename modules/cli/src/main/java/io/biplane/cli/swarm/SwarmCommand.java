@@ -36,6 +36,11 @@ import java.util.stream.Stream;
 public final class SwarmCommand implements Callable<Integer> {
     static final String FLAG = "--swarm";
 
+    /** What seeds draw is checked beforehand in one such part of a budget. Our choice. */
+    private static final int CHECK_SHARE = 50;
+    /** So many seeds of each file are checked whatever the budget. Our choice. */
+    private static final int CHECKED_MIN = 64;
+
     private final CliEnvironment environment;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Scenario files.")
@@ -74,12 +79,14 @@ public final class SwarmCommand implements Callable<Integer> {
         SeedList seeds = flags.seeds();
         flags.from().ifPresent(from -> scenarioFlags.set(ScenarioKeys.FROM.name(), from));
         scenarioFlags.readWith(seeds.seeds().get(0));
+        long startedAt = environment.nanos().getAsLong();
         List<ScenarioFile> scenarios = new ArrayList<>();
         Problems problems = new Problems(environment, consoleFlags);
         for (Path file : distinct(files)) {
             try {
                 ScenarioFile scenario = scenarioFlags.load(file, environment);
-                checkDraws(scenario.swarming(), seeds);
+                checkDraws(
+                        scenario.swarming(), seeds, startedAt + flags.budgetNanos() / CHECK_SHARE);
                 scenarios.add(scenario);
             } catch (InvalidScenario invalid) {
                 problems.add(invalid.problems());
@@ -92,7 +99,7 @@ public final class SwarmCommand implements Callable<Integer> {
         SwarmRunner.Changes changes = new SwarmRunner.Changes(
                 with(scenarioFlags.again()), with(scenarioFlags.arguments()));
         return new SwarmRunner(environment, flags, consoleFlags, changes)
-                .run(scenarios, seeds)
+                .run(scenarios, seeds, startedAt)
                 .number();
     }
 
@@ -124,8 +131,14 @@ public final class SwarmCommand implements Callable<Integer> {
         return Stream.concat(flags.stream(), Stream.of(FLAG)).toList();
     }
 
-    private void checkDraws(ScenarioFile file, SeedList seeds) throws InvalidScenario {
+    /** Seeds that are left when the time for it is over are checked when they run, if they do. */
+    private void checkDraws(ScenarioFile file, SeedList seeds, long untilNanos)
+            throws InvalidScenario {
+        int checked = 0;
         for (long seed : seeds.seeds()) {
+            if (++checked > CHECKED_MIN && environment.nanos().getAsLong() > untilNanos) {
+                return;
+            }
             try {
                 file.scenarios(seed);
             } catch (InvalidScenario drawn) {

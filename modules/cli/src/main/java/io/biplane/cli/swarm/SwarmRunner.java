@@ -81,12 +81,11 @@ final class SwarmRunner {
     }
 
     /** Runs every file with every seed, as far as the budget goes. */
-    ExitCode run(List<ScenarioFile> files, SeedList seeds) {
+    ExitCode run(List<ScenarioFile> files, SeedList seeds, long startedAt) {
         int wanted = files.size() * seeds.seeds().size();
         Optional<Floors> floors = flags.floors(wanted);
         int threads = flags.jobs(wanted);
         flags.check();
-        long startedAt = environment.nanos().getAsLong();
         long until = startedAt + flags.budgetNanos();
         Path store = flags.store(environment);
         Optional<Path> begun = Optional.empty();
@@ -94,13 +93,14 @@ final class SwarmRunner {
             Corpus corpus = Corpus.of(store);
             Plan plan = plan(files, seeds, corpus);
             // Before anything runs: a folder that cannot be written would cost all results.
-            RunFolder folder = RunFolder.create(
+            RunFolder folder = RunFolder.prepare(
                     store,
                     "swarm",
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
             journal.begin(plan.order().id(), plan.known());
+            folder.makeCurrent(); // not sooner: it may be what is resumed
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
