@@ -1,6 +1,5 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.runner.api.Canary;
 import io.biplane.testbed.runner.canary.Planting;
 import io.biplane.testbed.runner.swarm.CanaryRun;
@@ -24,7 +23,7 @@ record Canaries(Workers workers, Function<SwarmRun, Workers.Job> jobOf) {
      * One in the history of each file that allows it, as each has checks of its own, and one for
      * the invariants, which all have in common; fewer when nothing held, or all is over.
      */
-    List<CanaryRun> of(Swarm swarm) throws InvalidScenario {
+    List<CanaryRun> of(Swarm swarm) {
         List<CanaryRun> made = new ArrayList<>();
         for (Swarm.File file : swarm.files()) {
             if (Planting.load(file.header().first()).isPresent()) {
@@ -35,14 +34,14 @@ record Canaries(Workers workers, Function<SwarmRun, Workers.Job> jobOf) {
         return made;
     }
 
-    private Optional<CanaryRun> plant(Canary canary, Swarm swarm) throws InvalidScenario {
+    private Optional<CanaryRun> plant(Canary canary, Swarm swarm) {
         Optional<SwarmRun> held = swarm.runs().stream()
                 .filter(run -> run.verdict() == SwarmRun.Verdict.HELD)
                 .findFirst();
         return held.isPresent() ? plant(canary, held.get()) : Optional.empty();
     }
 
-    private Optional<CanaryRun> plant(Canary canary, SwarmRun held) throws InvalidScenario {
+    private Optional<CanaryRun> plant(Canary canary, SwarmRun held) {
         Workers planting = new Workers(
                 (request, observer) -> workers.engine().run(request.with(canary), observer),
                 workers.isOver(),

@@ -3,12 +3,10 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.worker.Simulator;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -52,24 +50,16 @@ final class OrderedRuns implements Simulator {
                     named.path(),
                     job.seed(),
                     job.drawsOf(),
-                    () -> new RunHeader(drawn(file, job), named.path(), "", List.of())));
+                    () -> new RunHeader(
+                            file.swarming(job.drawsOf()).scenarios(job.seed()),
+                            named.path(),
+                            "",
+                            List.of())));
         } catch (InvalidScenario here) {
             // The same build has read the same file: what is missing is a class of the user's own.
             throw CommandFailure.usage("this worker cannot make the swarm's runs: "
                     + here.problems().get(0).message()
                     + "; start it with what the swarm was started with");
-        }
-    }
-
-    /** Under a budget not all seeds are checked beforehand. */
-    private static List<Scenario> drawn(ScenarioFile file, ToWorker.Job job) {
-        try {
-            return file.swarming(job.drawsOf()).scenarios(job.seed());
-        } catch (InvalidScenario impossible) {
-            throw new CommandFailure(
-                    ExitCode.BAD_SCENARIO,
-                    file.file() + " with seed " + job.seed() + " draws what cannot happen: "
-                            + impossible.problems().get(0).message());
         }
     }
 

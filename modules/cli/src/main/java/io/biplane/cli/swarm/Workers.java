@@ -1,5 +1,7 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.InvalidScenario;
@@ -107,7 +109,7 @@ record Workers(
     }
 
     private void work(IntFunction<Job> jobs, Leases leases, Consumer<SwarmRun> settle)
-            throws InvalidScenario, InterruptedException {
+            throws InterruptedException {
         OptionalInt next = leases.await(HERE, isOver);
         while (next.isPresent()) {
             int job = next.getAsInt();
@@ -120,17 +122,17 @@ record Workers(
     }
 
     /** Empty when all is over. */
-    Optional<SwarmRun> one(Job job) throws InvalidScenario {
+    Optional<SwarmRun> one(Job job) {
         return made(job).map(run -> run.drawnBy(job.drawsOf()));
     }
 
-    private Optional<SwarmRun> made(Job job) throws InvalidScenario {
+    private Optional<SwarmRun> made(Job job) {
         if (isOver.getAsBoolean()) {
             return Optional.empty();
         }
         Stopwatch spent = new Stopwatch(nanos);
         BooleanSupplier isStopped = () -> isOver.getAsBoolean() || spent.read() > seedBudgetNanos;
-        RunHeader header = job.header().make();
+        RunHeader header = headerOf(job);
         try {
             RunResult result =
                     engine.run(RunRequest.measuring(header, isStopped), RunObserver.NONE);
@@ -144,6 +146,18 @@ record Workers(
             // Outside any event: setting a variant up, or judging it.
             RunCrashed crash = new RunCrashed(header.first().variant(), 0, 0, failure);
             return Optional.of(SwarmRun.of(job.file(), header, crash));
+        }
+    }
+
+    /** Under a budget not all seeds are checked beforehand. */
+    private static RunHeader headerOf(Job job) {
+        try {
+            return job.header().make();
+        } catch (InvalidScenario drawn) {
+            throw new CommandFailure(
+                    ExitCode.BAD_SCENARIO,
+                    job.file() + " with seed " + job.seed() + " draws what cannot happen: "
+                            + drawn.problems().get(0).message());
         }
     }
 
