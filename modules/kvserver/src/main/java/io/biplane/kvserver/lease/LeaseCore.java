@@ -132,7 +132,12 @@ public final class LeaseCore {
     }
 
     private static LeaseAdvice serve(Lease lease, LeaseContext context) {
-        if (lease.kind() != context.wanted() && canHold(context)) {
+        // An epoch lease rests on no leadership, so its holder need not wait for that.
+        boolean maySwitch =
+                context.wanted() == LeaseKind.EPOCH && lease.kind() == LeaseKind.EXPIRATION
+                        ? ownRecordSurelyLive(context)
+                        : canHold(context);
+        if (lease.kind() != context.wanted() && maySwitch) {
             return new LeaseAdvice.Serve(Optional.of(successor(Optional.of(lease), context)));
         }
         if (lease.kind() == LeaseKind.EXPIRATION && context.raft().leads()) {
@@ -257,9 +262,9 @@ public final class LeaseCore {
 
     /**
      * The lease the holder proposes to hand over to {@code target}; it stops serving before it
-     * proposes. The target gets an expiration lease and switches once it leads: a leader lease
-     * cannot be given to a follower, and an epoch lease would stay with one that never takes it up,
-     * as long as its node is live. Source: CockroachDB {@code leases/build.go}, transfers, and
+     * proposes. The target gets an expiration lease and switches by itself: a leader lease cannot
+     * be given to a follower, and an epoch lease would stay with one that never takes it up, as
+     * long as its node is live. Source: CockroachDB {@code leases/build.go}, transfers, and
      * {@code kv.transfer_expiration_leases_first.enabled}.
      *
      * @return empty when this replica does not hold a valid lease or the target is not surely alive
