@@ -239,7 +239,7 @@ class LeaseCoreTest {
                 .with(new LivenessRecord(TWO, 9, at(20), false, Membership.ACTIVE, 1), at(0));
         LeaseContext holder = context(ONE, LeaseKind.EPOCH, 2, view, raft(ONE, ONE, 5, 0));
         assertThat(LeaseCore.transfer(Optional.of(epoch), holder, TWO))
-                .contains(new Lease(LeaseKind.EPOCH, TWO, 8, at(2), Timestamp.ZERO, 9));
+                .contains(new Lease(LeaseKind.EXPIRATION, TWO, 8, at(2), at(8), 0));
         assertThat(LeaseCore.transfer(Optional.of(epoch), holder, new NodeId(3)))
                 .isEmpty();
         LeaseContext other = context(TWO, LeaseKind.EPOCH, 2, view, raft(TWO, TWO, 5, 0));
@@ -248,5 +248,17 @@ class LeaseCoreTest {
         assertThat(LeaseCore.transfer(Optional.of(epoch), leases25, TWO))
                 .hasValueSatisfying(
                         next -> assertThat(next.kind()).isEqualTo(LeaseKind.EXPIRATION));
+    }
+
+    @Test
+    void who_is_handed_a_lease_takes_an_epoch_lease_before_it_leads() {
+        LeaseContext follower =
+                context(ONE, LeaseKind.EPOCH, 2, liveness(ONE, 4, 20), raft(ONE, TWO, 5, 0));
+
+        assertThat(LeaseCore.advise(Optional.of(lease(LeaseKind.EXPIRATION, 7, 0)), follower))
+                .isInstanceOfSatisfying(
+                        LeaseAdvice.Serve.class,
+                        serve -> assertThat(serve.renewal().map(Lease::kind))
+                                .contains(LeaseKind.EPOCH));
     }
 }
