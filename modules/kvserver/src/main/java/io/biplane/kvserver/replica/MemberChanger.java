@@ -14,6 +14,7 @@ import io.biplane.raft.port.ProposalResult;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Moves a range's replicas, one step a time, on the leaseholder that leads.
@@ -50,8 +51,8 @@ final class MemberChanger {
     }
 
     /**
-     * A change is given up after so long without a snapshot on its way, or after its learner's has
-     * failed. Our choice.
+     * A change is given up after so long without a snapshot on its way, or of snapshots to its
+     * learner that fail. Our choice.
      */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     /**
@@ -92,17 +93,29 @@ final class MemberChanger {
     /** When the change is given up. */
     private static final class Patience {
         private long untilNanos;
-        private boolean hasSnapshotFailed;
+        /** When the first of the learner's snapshots failed, if none has arrived since. */
+        private OptionalLong failingSinceNanos = OptionalLong.empty();
+        /** Whether they have failed for too long, so that one more is no reason to wait. */
+        private boolean isSpent;
 
         void begin(long nowNanos) {
             untilNanos = nowNanos + PATIENCE_NANOS;
-            hasSnapshotFailed = false;
+            failingSinceNanos = OptionalLong.empty();
+            isSpent = false;
         }
 
-        /** A transfer has a patience of its own; one failure after another would never end. */
+        /** A transfer has a patience of its own. */
         void whileSending(long nowNanos) {
-            if (!hasSnapshotFailed) {
+            if (!isSpent) {
                 untilNanos = nowNanos + PATIENCE_NANOS;
+            }
+        }
+
+        void onSnapshotFailed(long nowNanos) {
+            failingSinceNanos = OptionalLong.of(failingSinceNanos.orElse(nowNanos));
+            if (nowNanos - failingSinceNanos.getAsLong() >= PATIENCE_NANOS) {
+                isSpent = true;
+                untilNanos = nowNanos;
             }
         }
     }
@@ -142,7 +155,11 @@ final class MemberChanger {
 
     void onSnapshotEnded(SnapshotTransfers.Ended ended) {
         if (change.flatMap(Replica.ChangeReplicas::add).equals(Optional.of(ended.node()))) {
-            patience.hasSnapshotFailed = !ended.isDelivered();
+            if (ended.isDelivered()) {
+                patience.begin(context.nowNanos());
+            } else {
+                patience.onSnapshotFailed(context.nowNanos());
+            }
         }
     }
 

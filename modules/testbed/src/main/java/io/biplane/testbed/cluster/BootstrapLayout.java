@@ -238,8 +238,16 @@ final class BootstrapLayout {
         }
         settings.addAll(config.settings());
         if (!config.virtualized()) {
-            // The loads shall meet the same settings as in the experiment.
-            config.virtualClusters().forEach(cluster -> settings.addAll(cluster.settings()));
+            // The loads shall meet the same settings as in the experiment, but for the hold of a
+            // version that is none here.
+            for (VirtualClusterConfig cluster : config.virtualClusters()) {
+                boolean isBehind =
+                        !cluster.version().orElse(config.version()).equals(config.version());
+                cluster.settings().stream()
+                        .filter(setting -> !(isBehind
+                                && setting.name().equals(SettingNames.PRESERVE_DOWNGRADE)))
+                        .forEach(settings::add);
+            }
         }
         return settings;
     }

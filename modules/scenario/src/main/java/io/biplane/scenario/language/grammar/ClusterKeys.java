@@ -112,7 +112,7 @@ public final class ClusterKeys {
             "true",
             "Whether the virtual clusters exist. If false, the only virtual cluster is system and "
                     + "every load goes there,"
-                    + " with as many ranges and with the settings of all virtual clusters: the control experiment.");
+                    + " with as many ranges and with the settings of all virtual clusters, which go before the cluster's own: the control experiment.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> VIRTUAL_CLUSTERS = optional(
             "virtual_clusters",
             new MapShape<>(Names.NAME_TYPE, VIRTUAL_CLUSTER, 0),
