@@ -11,4 +11,10 @@ import java.util.List;
 public interface LeafTransaction extends KvTransaction {
     /** Everything read so far, gaps included, for {@link KvTransaction#adopt}. */
     List<Span> readSpans();
+
+    /** A leaf only reads. */
+    @Override
+    default boolean buffersValueIn(Span span) {
+        return false;
+    }
 }
