@@ -156,7 +156,8 @@ class SourceRulesTest {
             String line = lines.get(i);
             if (start < 0
                     && METHOD_START.matcher(line).matches()
-                    && !line.strip().endsWith(";")) {
+                    && !line.endsWith(";")
+                    && !line.endsWith("{}")) {
                 start = i;
                 indent = line.substring(0, line.length() - line.stripLeading().length());
             } else if (start >= 0 && line.equals(indent + "}")) {
