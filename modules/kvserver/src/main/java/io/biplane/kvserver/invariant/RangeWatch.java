@@ -25,8 +25,6 @@ final class RangeWatch {
     boolean begunBeyondLimit;
     /** Highest lease sequence a request was evaluated under. */
     long servedSequence;
-    /** Of the last lease that was handed over by one who knew of no drain of its target. */
-    long unawareSequence;
     /** Who served under it. */
     NodeId server;
     /**
@@ -43,6 +41,8 @@ final class RangeWatch {
     Timestamp servedBeyondLimit = Timestamp.ZERO;
     /** Sequences of the leases under which members have changed. */
     final TreeSet<Long> reconfigured = new TreeSet<>();
+    /** Those of leases that were handed over by one who knew of no drain of their target. */
+    final TreeSet<Long> unaware = new TreeSet<>();
 
     /** Starts of each node's replica. */
     final TreeMap<NodeId, Long> lives = new TreeMap<>();

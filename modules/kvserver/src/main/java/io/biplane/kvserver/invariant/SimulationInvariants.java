@@ -278,7 +278,7 @@ public final class SimulationInvariants implements ReplicaObserver {
             checkCount++;
             if (isHandedOver
                     && drained.contains(lease.holder())
-                    && watch.unawareSequence != lease.sequence()) {
+                    && !watch.unaware.contains(lease.sequence())) {
                 throw new InvariantViolation(lease.holder() + " has drained, and gets lease "
                         + lease.sequence() + " of " + range);
             }
@@ -289,7 +289,7 @@ public final class SimulationInvariants implements ReplicaObserver {
     @Override
     public void handsOver(RangeId range, Lease next, LivenessView known) {
         if (!known.isDraining(next.holder())) {
-            watch(range).unawareSequence = next.sequence();
+            watch(range).unaware.add(next.sequence());
         }
     }
 
