@@ -132,12 +132,7 @@ public final class LeaseCore {
     }
 
     private static LeaseAdvice serve(Lease lease, LeaseContext context) {
-        // An epoch lease rests on no leadership, so its holder need not wait for that.
-        boolean maySwitch =
-                context.wanted() == LeaseKind.EPOCH && lease.kind() == LeaseKind.EXPIRATION
-                        ? ownRecordSurelyLive(context)
-                        : canHold(context);
-        if (lease.kind() != context.wanted() && maySwitch) {
+        if (lease.kind() != context.wanted() && maySwitch(lease, context)) {
             return new LeaseAdvice.Serve(Optional.of(successor(Optional.of(lease), context)));
         }
         if (lease.kind() == LeaseKind.EXPIRATION && context.raft().leads()) {
@@ -148,6 +143,13 @@ public final class LeaseCore {
             }
         }
         return new LeaseAdvice.Serve(Optional.empty());
+    }
+
+    /** An epoch lease rests on no leadership, so its holder need not wait for that. */
+    private static boolean maySwitch(Lease lease, LeaseContext context) {
+        return context.wanted() == LeaseKind.EPOCH && lease.kind() == LeaseKind.EXPIRATION
+                ? ownRecordSurelyLive(context)
+                : canHold(context);
     }
 
     /** The holder's way out of stasis. */
