@@ -4,8 +4,8 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
@@ -90,7 +90,7 @@ record Rewritten(
             next(own, its, fromNanos)
                     .map(next -> next + at - first)
                     .filter(moved -> moved <= latest)
-                    .filter(moved -> !other.verb().facts().fault()
+                    .filter(moved -> !FaultBudget.isKeptOutOfQuiet(other)
                             || scenario.budget().quietAt(moved).isEmpty())
                     .ifPresent(moved -> steps.add(new TimelineStep(
                             other.id(),
@@ -227,14 +227,9 @@ record Rewritten(
         return steps;
     }
 
-    /** The step that a {@code heal} names, or the pauses that a {@code resume} may end. */
     private static Stream<TimelineStep> faultsEndedBy(
             TimelineStep remedy, List<TimelineStep> among) {
-        return among.stream()
-                .filter(fault -> remedy.verb() instanceof Remedy.Heal heal
-                        ? heal.stepId().filter(fault::isCalled).isPresent()
-                        : remedy.verb() instanceof Remedy.Resume
-                                && fault.verb() instanceof MachineFault.Pause);
+        return among.stream().filter(fault -> Remedies.mayEnd(remedy, fault, among));
     }
 
     /** Whether a step of another seed, which waits for no other step, may still come. */

@@ -170,4 +170,25 @@ class RewrittenTest {
             }
         }
     }
+
+    @Test
+    void no_resume_comes_for_the_pause_of_another_node() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("a.yaml", """
+                scenario: a
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { at: 2s, id: other, pause: n2, for: 1s }
+                  - { at: 4s, id: short, pause: n1 }
+                  - { at: 6s, id: back, resume: n1 }
+                """, Overrides.NONE);
+        Scenario run =
+                ScenarioFile.parse("a.yaml", """
+                scenario: a
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 2s, id: other, pause: n2, for: 1s }]
+                """, Overrides.NONE).scenarios(1).get(0);
+        Rewritten written = new Rewritten(run, Optional.of(file), "", List.of());
+
+        assertThat(written.from(new Reseeding(5 * SECOND, 2)).timeline()).isEqualTo(run.timeline());
+    }
 }

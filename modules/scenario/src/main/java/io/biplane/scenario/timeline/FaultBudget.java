@@ -68,6 +68,19 @@ public record FaultBudget(
                 || verb instanceof NetworkFault.SlowNetwork slow && slow.lossFraction() >= 1;
     }
 
+    /**
+     * Whether a step does not take place if it is due in a quiet window: a firing of a repeated
+     * fault, restart or hand-over.
+     */
+    public static boolean isKeptOutOfQuiet(TimelineStep step) {
+        Verb verb = step.verb();
+        return !step.id().equals(step.group())
+                && (verb.facts().fault()
+                        || takesNodesInTurn(verb)
+                        || verb instanceof AdminVerb.TransferLease
+                        || verb instanceof AdminVerb.TransferLeadership);
+    }
+
     /** Whether the nodes of the verb's only side are away one after the other, each for a start. */
     public static boolean takesNodesInTurn(Verb verb) {
         return verb.effect() == VerbFacts.Effect.REPLACES

@@ -85,14 +85,13 @@ final class BudgetBinder {
     }
 
     /**
-     * The steps without the firings of repeated faults and restarts that are due in a quiet window,
-     * and without steps that wait for or heal only those.
+     * The steps without the firings of repeated faults, restarts and hand-overs that are due in a
+     * quiet window, and without steps that wait for or heal only those.
      */
     static List<TimelineStep> kept(List<TimelineStep> timeline, FaultBudget budget) {
         List<TimelineStep> kept = new ArrayList<>(timeline);
-        boolean isShorter = kept.removeIf(step -> isKeptOut(step.verb())
-                && !step.id().equals(step.group())
-                && !quietAt(step, budget).isEmpty());
+        boolean isShorter = kept.removeIf(step ->
+                FaultBudget.isKeptOutOfQuiet(step) && !quietAt(step, budget).isEmpty());
         while (isShorter) {
             List<TimelineStep> before = List.copyOf(kept);
             isShorter = kept.removeIf(step -> Omission.needs(step).stream()
@@ -100,10 +99,6 @@ final class BudgetBinder {
                             && timeline.stream().anyMatch(other -> other.isCalled(name))));
         }
         return List.copyOf(kept);
-    }
-
-    private static boolean isKeptOut(Verb verb) {
-        return verb.facts().fault() || FaultBudget.takesNodesInTurn(verb);
     }
 
     private static List<Quiet> quietAt(TimelineStep step, FaultBudget budget) {

@@ -8,11 +8,10 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
-import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
@@ -69,54 +68,16 @@ final class Omission {
 
     private static boolean dependsOnOther(
             TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
-        if (step.verb() instanceof Remedy.Resume resume) {
-            List<TimelineStep> pauses = timeline.stream()
-                    .filter(other -> mayEnd(step, resume, other, kept))
-                    .toList();
-            if (!pauses.isEmpty() && pauses.stream().noneMatch(kept::contains)) {
-                return true;
-            }
+        List<TimelineStep> ended = timeline.stream()
+                .filter(other -> Remedies.mayEnd(step, other, kept))
+                .toList();
+        if (!ended.isEmpty() && ended.stream().noneMatch(kept::contains)) {
+            return true;
         }
         List<String> needed = needs(step);
         return timeline.stream()
                 .filter(other -> needed.contains(other.id()) || needed.contains(other.group()))
                 .anyMatch(other -> !kept.contains(other));
-    }
-
-    /** Any pause but one of other nodes, one that comes later, and one that is resumed before. */
-    private static boolean mayEnd(
-            TimelineStep step, Remedy.Resume resume, TimelineStep other, List<TimelineStep> kept) {
-        if (!(other.verb() instanceof MachineFault.Pause pause) || isBefore(step, other)) {
-            return false;
-        }
-        List<Target> resumedBefore = kept.stream()
-                .filter(between -> between.verb() instanceof Remedy.Resume
-                        && isBefore(other, between)
-                        && isBefore(between, step))
-                .flatMap(between -> ((Remedy.Resume) between.verb()).nodes().stream())
-                .toList();
-        return pause.nodes().stream()
-                .filter(paused ->
-                        resumedBefore.stream().noneMatch(resumed -> isSame(paused, resumed)))
-                .anyMatch(paused ->
-                        resume.nodes().stream().anyMatch(resumed -> mayBeSame(paused, resumed)));
-    }
-
-    /** Whether that stands written. */
-    private static boolean isBefore(TimelineStep one, TimelineStep other) {
-        return one.trigger() instanceof StepTrigger.At first
-                && other.trigger() instanceof StepTrigger.At second
-                && first.atNanos() < second.atNanos();
-    }
-
-    private static boolean isSame(Target one, Target other) {
-        return one instanceof Target.Named
-                && other instanceof Target.Named
-                && mayBeSame(one, other);
-    }
-
-    private static boolean mayBeSame(Target one, Target other) {
-        return !(one instanceof Target.Named named) || other.mayBe(named.node());
     }
 
     List<TimelineStep> timeline() {
