@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -239,6 +240,54 @@ class SeedsTest {
     void when_aSwarmsBudgetIsOver_then_itChecksNoFurtherSeeds() throws Exception {
         Path drawn = Files.writeString(
                 folder.resolve("drawn.yaml"), SMALL.replace("at: 1s", "at: 1s..10s"));
+        String all = seedsOfWhichThe65thCannotHappen(drawn);
+
+        assertThat(session().run("swarm", drawn.toString(), "--seeds", all)).isEqualTo(4);
+        AtomicLong now = new AtomicLong();
+        Session hurried = session().with(() -> now.addAndGet(1_000_000_000L));
+        assertThat(hurried.run("swarm", drawn.toString(), "--seeds", all, "--budget", "1s"))
+                .isEqualTo(3);
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aSeedThatWasNotCheckedCannotHappen_then_theRunsBeforeItAreSummedUp()
+            throws Exception {
+        Path drawn = Files.writeString(folder.resolve("drawn.yaml"), """
+                scenario: drawn
+                horizon: 100ms
+                warmup: 0s
+                clusters: { e: { nodes: 1, storage: heap } }
+                timeline: [{ at: 10ms..150ms, mark: here }]
+                """);
+        String all = seedsOfWhichThe65thCannotHappen(drawn);
+        // Too fast for the check of draws, and still in time for all runs.
+        AtomicLong now = new AtomicLong();
+        Session hurried =
+                session().with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
+
+        assertThat(hurried.run(
+                        "swarm",
+                        drawn.toString(),
+                        "--seeds",
+                        all,
+                        "--budget",
+                        "45s",
+                        "--jobs",
+                        "1",
+                        "--repeat",
+                        "0"))
+                .as(hurried.out())
+                .isEqualTo(4);
+        assertThat(hurried.out()).contains("draws what cannot happen");
+        assertThat(folder.resolve("store/current/summary.json"))
+                .content()
+                .contains("draws what cannot happen");
+        assertThat(Files.readAllLines(folder.resolve("store/current/results.jsonl")))
+                .hasSize(64);
+    }
+
+    private String seedsOfWhichThe65thCannotHappen(Path drawn) {
         List<String> seeds = new ArrayList<>();
         long seed = 0;
         while (seeds.size() < 64) {
@@ -246,13 +295,7 @@ class SeedsTest {
             seeds.add(String.valueOf(seed));
         }
         seeds.add(String.valueOf(seedThatLints(drawn, 4, seed + 1)));
-        String all = String.join(",", seeds);
-
-        assertThat(session().run("swarm", drawn.toString(), "--seeds", all)).isEqualTo(4);
-        AtomicLong now = new AtomicLong();
-        Session hurried = session().with(() -> now.addAndGet(1_000_000_000L));
-        assertThat(hurried.run("swarm", drawn.toString(), "--seeds", all, "--budget", "1s"))
-                .isEqualTo(3);
+        return String.join(",", seeds);
     }
 
     /** The node may still be down at the second step; a swarm has lengths of its own. */

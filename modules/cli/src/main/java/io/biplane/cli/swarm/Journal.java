@@ -93,4 +93,18 @@ record Journal(Path path) {
         }
         return List.copyOf(runs.values());
     }
+
+    /**
+     * What is told when results cannot be written.
+     *
+     * @param begun the swarm's folder, once it has a journal
+     */
+    static CommandFailure unwritable(Path store, Optional<Path> begun, IOException failure) {
+        CommandFailure told =
+                CommandFailure.of("cannot write results to " + begun.orElse(store), failure);
+        return begun.map(folder -> CommandFailure.usage(told.getMessage()
+                        + "; what was found is kept: make room, or name another --out, and go on with --resume "
+                        + folder))
+                .orElse(told);
+    }
 }

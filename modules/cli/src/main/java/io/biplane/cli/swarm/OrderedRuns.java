@@ -3,6 +3,7 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.cli.process.CliEnvironment;
+import io.biplane.cli.process.ExitCode;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.worker.Simulator;
 import io.biplane.scenario.language.InvalidScenario;
@@ -55,6 +56,8 @@ final class OrderedRuns implements Simulator {
                             named.path(),
                             "",
                             List.of())));
+        } catch (Workers.ImpossibleDraw drawn) {
+            throw new CommandFailure(ExitCode.BAD_SCENARIO, drawn.getMessage());
         } catch (InvalidScenario here) {
             // The same build has read the same file: what is missing is a class of the user's own.
             throw CommandFailure.usage("this worker cannot make the swarm's runs: "

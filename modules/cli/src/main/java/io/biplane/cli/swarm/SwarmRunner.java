@@ -1,7 +1,6 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.CodeHost;
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
@@ -117,6 +116,7 @@ final class SwarmRunner {
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
             List<String> missed = missed(swarm, floors, isLate);
+            missed.addAll(watch.impossible);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId(), changes.ofFiles());
@@ -127,11 +127,13 @@ final class SwarmRunner {
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
             leave(journal, swarm, code, isLate);
-            return code;
+            return code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty()
+                    ? ExitCode.BAD_SCENARIO
+                    : code;
         } catch (UncheckedIOException unwritable) {
-            throw unwritable(store, begun, unwritable.getCause());
+            throw Journal.unwritable(store, begun, unwritable.getCause());
         } catch (IOException unwritable) {
-            throw unwritable(store, begun, unwritable);
+            throw Journal.unwritable(store, begun, unwritable);
         } catch (InvalidScenario drawn) {
             throw new IllegalStateException("the files were checked with these seeds", drawn);
         } catch (InterruptedException stopped) {
@@ -184,17 +186,6 @@ final class SwarmRunner {
             missed.add("runs: none held, and none was broken");
         }
         return missed;
-    }
-
-    /** @param begun the swarm's folder, once it has a journal */
-    private static CommandFailure unwritable(
-            Path store, Optional<Path> begun, IOException failure) {
-        CommandFailure told =
-                CommandFailure.of("cannot write results to " + begun.orElse(store), failure);
-        return begun.map(folder -> CommandFailure.usage(told.getMessage()
-                        + "; what was found is kept: make room, or name another --out, and go on with --resume "
-                        + folder))
-                .orElse(told);
     }
 
     /**
@@ -292,6 +283,8 @@ final class SwarmRunner {
                             threads,
                             note.andThen(watch::ended));
             leases.awaitAll(isOver);
+        } catch (Workers.ImpossibleDraw drawn) {
+            watch.impossible.add("draws: " + drawn.getMessage());
         }
         classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
         return leases;
@@ -427,6 +420,8 @@ final class SwarmRunner {
         private final SwarmConsole console;
         private final long startedAtNanos;
         private final List<SwarmRun> runs = new ArrayList<>();
+        /** The draw that has ended the swarm, if one has. */
+        private final List<String> impossible = new ArrayList<>();
 
         Watch(Confirming confirming, Journal journal, SwarmConsole console, long startedAtNanos) {
             this.confirming = confirming;

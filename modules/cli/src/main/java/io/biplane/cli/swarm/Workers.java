@@ -1,7 +1,5 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.InvalidScenario;
@@ -51,6 +49,18 @@ record Workers(
     @FunctionalInterface
     interface HeaderOf {
         RunHeader make() throws InvalidScenario;
+    }
+
+    /** A seed draws what cannot happen: a mistake of its file. */
+    static final class ImpossibleDraw extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        ImpossibleDraw(Job job, InvalidScenario drawn) {
+            super(
+                    job.file() + " with seed " + job.seed() + " draws what cannot happen: "
+                            + drawn.problems().get(0).message(),
+                    drawn);
+        }
     }
 
     /** Time in which a run could work: not that in which its process was stopped. */
@@ -154,10 +164,7 @@ record Workers(
         try {
             return job.header().make();
         } catch (InvalidScenario drawn) {
-            throw new CommandFailure(
-                    ExitCode.BAD_SCENARIO,
-                    job.file() + " with seed " + job.seed() + " draws what cannot happen: "
-                            + drawn.problems().get(0).message());
+            throw new ImpossibleDraw(job, drawn);
         }
     }
 
