@@ -15,8 +15,14 @@ public final class ProcessIds {
 
     /** @param incarnation which of the node's processes this is, from 1: see {@link Incarnation} */
     public ProcessIds(NodeId node, long incarnation) {
+        this(node, incarnation, 0);
+    }
+
+    /** @param lastNumber behind which its numbers begin */
+    ProcessIds(NodeId node, long incarnation, long lastNumber) {
         this.node = node;
         this.incarnation = incarnation;
+        this.lastNumber = lastNumber;
     }
 
     public NodeId node() {
@@ -27,7 +33,7 @@ public final class ProcessIds {
         return incarnation;
     }
 
-    /** A number this process has not given before, from 1. */
+    /** A number this process has not given before, 1 at least. */
     public long nextNumber() {
         return ++lastNumber;
     }

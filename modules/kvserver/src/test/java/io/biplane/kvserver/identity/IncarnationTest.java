@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.random.Latency;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
@@ -36,7 +37,11 @@ class IncarnationTest {
 
     private void name(HostServices services) {
         List<String> names = new ArrayList<>();
-        var ids = Incarnation.raise(new NodeId(1), services.disk(), outcome -> named.addAll(names));
+        var ids = Incarnation.raise(
+                new NodeId(1),
+                services.disk(),
+                services.random("process-ids"),
+                outcome -> named.addAll(names));
         names.add(ids.nextTxn().toString());
         names.add(ids.nextTxn().toString());
     }
@@ -47,7 +52,26 @@ class IncarnationTest {
         host.kill();
         boot();
         simulation.runFor(SYNC_NANOS);
-        assertThat(named).containsExactly("txn-1.2.1", "txn-1.2.2");
+        assertThat(named)
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(name -> name.startsWith("txn-1.2."));
+    }
+
+    @Test
+    void when_theDiskLosesACount_then_noNameIsGivenTwice() {
+        boot();
+        simulation.runFor(SYNC_NANOS);
+        host.begin(new HostFault.LostSyncs());
+        for (int start = 0; start < 3; start++) {
+            host.powerOff();
+            boot();
+            simulation.runFor(SYNC_NANOS);
+        }
+        assertThat(named)
+                .filteredOn(name -> name.startsWith("txn-1.2."))
+                .hasSize(6)
+                .doesNotHaveDuplicates();
     }
 
     /** The first process had no time to name anything; the second may have its count. */

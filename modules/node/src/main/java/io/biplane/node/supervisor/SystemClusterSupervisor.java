@@ -152,6 +152,7 @@ public final class SystemClusterSupervisor {
         ProcessIds ids = Incarnation.raise(
                 memory.seat().orElseThrow().node(),
                 services.disk(),
+                services.random("process-ids"),
                 outcome -> self.tell(new StartCounted(outcome)));
         return Behaviors.withStash(
                 STASH_MAX,
