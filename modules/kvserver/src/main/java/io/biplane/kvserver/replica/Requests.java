@@ -27,7 +27,9 @@ import io.biplane.kvserver.proposal.Proposals;
 import io.biplane.storage.engine.WriteBatch;
 
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -78,6 +80,8 @@ final class Requests {
     private final TreeMap<Long, TxnId> owners = new TreeMap<>();
     /** Tickets that were granted and not evaluated yet. */
     private final ArrayDeque<Long> granted = new ArrayDeque<>();
+    /** Since when each ticket's effect is proposed, the oldest first. */
+    private final Map<Long, Long> replicating = new LinkedHashMap<>();
 
     Requests(
             ReplicaContext context,
@@ -150,6 +154,8 @@ final class Requests {
         LeaseAdvice advice = leasing.advise();
         if (advice instanceof LeaseAdvice.Serve && group.isInstalling()) {
             park(request); // the next process would not know that this lease was served under
+        } else if (advice instanceof LeaseAdvice.Serve && isBreakerTripped()) {
+            refuse(request.execute(), Optional.empty());
         } else if (advice instanceof LeaseAdvice.Serve serve) {
             if (serve.renewal().isPresent()) {
                 host.pursue(advice);
@@ -164,6 +170,16 @@ final class Requests {
             park(request);
             host.pursue(advice);
         }
+    }
+
+    /**
+     * Whether a write has been replicating for as long as anybody waits: an epoch lease outlives
+     * its range's quorum. Source: CockroachDB's circuit breakers of replicas.
+     */
+    private boolean isBreakerTripped() {
+        return !replicating.isEmpty()
+                && context.nowNanos() - replicating.values().iterator().next()
+                        >= KvClient.patienceNanos(context.node().views().settings());
     }
 
     private void park(Parked request) {
@@ -201,6 +217,7 @@ final class Requests {
     }
 
     private void release(long ticket) {
+        replicating.remove(ticket);
         List<Long> next = latches.release(ticket);
         granted.addAll(next);
         TxnId owner = owners.remove(ticket);
@@ -269,6 +286,7 @@ final class Requests {
             answer(execute, new BatchReply.Unavailable("store full"));
             release(ticket);
         } else {
+            replicating.put(ticket, context.nowNanos());
             ProposalId proposal = host.propose(
                     evaluation.effect().get(), waiter(ticket, execute, evaluation.reply()));
             context.services()
@@ -331,6 +349,13 @@ final class Requests {
             } else {
                 parked.add(each);
             }
+        }
+        // The last first, so that none is granted what the others let go of.
+        while (!waiting.isEmpty() && isBreakerTripped()) {
+            Map.Entry<Long, Replica.Execute> last = waiting.pollLastEntry();
+            granted.remove(last.getKey());
+            release(last.getKey());
+            refuse(last.getValue(), Optional.empty());
         }
     }
 
