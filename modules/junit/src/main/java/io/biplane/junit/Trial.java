@@ -369,6 +369,26 @@ final class Trial {
                                 + " injected SimClock, or name a @Scenario"));
             } else if (!isCutShort) {
                 awaitEnds(run);
+                excuseWhatIsMeant(run);
+            }
+        }
+
+        /**
+         * A fault may outlast the test, and may keep a node from the start that a heal has given
+         * it.
+         */
+        private void excuseWhatIsMeant(DrivenRun run) {
+            List<String> inForce = trace.begun().stream()
+                    .filter(step -> step.verb().facts().takesFor())
+                    .map(TimelineStep::id)
+                    .filter(run::isInForce)
+                    .toList();
+            inForce.forEach(fault -> run.excuse(fault, StepOutcome.Ending.CUT_OFF));
+            for (String end : trace.ends()) {
+                run.excuse(end, StepOutcome.Ending.OVERLAPPED);
+                if (!inForce.isEmpty()) {
+                    run.excuse(end, StepOutcome.Ending.CUT_OFF);
+                }
             }
         }
 

@@ -161,4 +161,24 @@ class DuringFaultsTest {
 
         assertThat(history.events()).hasSizeGreaterThan(before.size());
     }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_that_stands_still_holds_no_lease(Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.pause("leaseholder(main.kv)");
+
+        assertThat(cluster.hasLeaseholder("main.kv")).isFalse();
+        clock.await(() -> cluster.hasLeaseholder("main.kv")).within("15s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Compare(
+            key = "settings.\"server.time_until_store_dead\"",
+            values = {"2m", "10m"})
+    void a_setting_can_be_compared(Cluster cluster) {
+        Sql system = cluster.virtualCluster("system").sql();
+
+        assertThat(system.query("SHOW CLUSTER SETTING server.time_until_store_dead")
+                        .toString())
+                .containsAnyOf("2m0s", "10m0s");
+    }
 }

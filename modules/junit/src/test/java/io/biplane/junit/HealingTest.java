@@ -209,4 +209,27 @@ class HealingTest {
 
         clock.await(() -> cluster.node("n3").isReady()).within("30s");
     }
+
+    /** Was red under {@code strict}, as were the next two. */
+    @BiplaneTest(seeds = 1)
+    void a_fault_may_outlast_the_test(Chaos chaos, SimClock clock) {
+        chaos.inject("isolate: n1, for: 1m");
+        clock.run("100ms");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_may_crash_while_it_starts(Chaos chaos, SimClock clock) {
+        chaos.kill("n1").heal();
+        chaos.kill("n1");
+        clock.run("100ms");
+    }
+
+    @BiplaneTest(seeds = 1)
+    void one_of_three_may_be_healed(Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.kill("[n2, n3]");
+        chaos.kill("n1").heal();
+        clock.run("1s");
+
+        assertThat(cluster.hasLeaseholder("main.kv")).isFalse();
+    }
 }

@@ -8,8 +8,8 @@ import io.biplane.junit.instance.TestMistake;
  */
 public interface Chaos {
     /**
-     * Begins any step that a scenario file can have: {@code slow_disk: { node: n2, sync: 100ms },
-     * for: 5s}.
+     * Begins now any step that a scenario file can have, written without trigger and id:
+     * {@code slow_disk: { node: n2, sync: 100ms }, for: 5s}.
      *
      * @throws TestMistake with what is wrong with it; for a fault behind the scenario's horizon,
      *     too

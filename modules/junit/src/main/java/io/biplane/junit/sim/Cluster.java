@@ -25,7 +25,7 @@ public interface Cluster {
      * {@code breaker.tripped}, {@code lease.transferred}. The kinds are those of
      * docs/state-changes.md and of a report's {@code events.jsonl}.
      *
-     * @throws IllegalArgumentException when there is no such kind
+     * @throws TestMistake when there is no such kind
      */
     long count(String kind);
 

@@ -71,7 +71,7 @@ final class RunCluster implements Cluster {
         try {
             return RunningTest.here().run().count(ConditionText.kind(kind, KINDS));
         } catch (BadValue unknown) {
-            throw new IllegalArgumentException(unknown.getMessage());
+            throw RunningTest.mistake(new TestMistake(unknown.getMessage()));
         }
     }
 

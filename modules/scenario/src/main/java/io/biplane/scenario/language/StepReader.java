@@ -2,7 +2,9 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.bind.ScenarioBinder;
 import io.biplane.scenario.language.grammar.OldWords;
+import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
@@ -115,6 +117,7 @@ public final class StepReader {
         String[] words = typed.split("\\s+", 2);
         String verb = words[0].endsWith(":") ? words[0] : words[0] + ":";
         String what = words.length > 1 ? words[1] : verb.equals("heal:") ? "all" : "";
+        refuseTrigger("{ " + verb + " " + what + " }");
         // One after another, so that a later one can heal an earlier one.
         long micros = Math.max(atNanos / 1_000, lastMicros + 1);
         String step = "  - { at: " + micros + "us, id: " + id + ", " + verb + " " + what + " }\n";
@@ -122,6 +125,23 @@ public final class StepReader {
         steps.add(step);
         lastMicros = micros;
         return read;
+    }
+
+    private void refuseTrigger(String step) throws InvalidScenario {
+        Optional<Tree> tree = TreeReader.read(source, step, new ArrayList<>());
+        for (String key : tree.map(Tree::keys).orElse(List.of())) {
+            if (StepKeys.TRIGGERS.contains(key) || key.equals(StepKeys.ID.name())) {
+                throw new InvalidScenario(
+                        List.of(
+                                new Problem(
+                                        tree.get().at(key).orElseThrow().position(),
+                                        Problem.Kind.SHAPE,
+                                        "this step begins now, once, and is given its id: it takes no '"
+                                                + key + "'",
+                                        Optional.of(
+                                                "leave it out, or write the step into the timeline of a scenario"))));
+            }
+        }
     }
 
     /**

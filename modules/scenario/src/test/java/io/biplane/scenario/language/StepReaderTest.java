@@ -126,4 +126,11 @@ class StepReaderTest {
                 .hasMessageContaining("typed:")
                 .hasMessageContaining("n9");
     }
+
+    /** Was told of an 'at' and a line that nobody had written. */
+    @ParameterizedTest
+    @ValueSource(strings = {"kill: n2, every: 5s", "id: cut, isolate: n1", "at: 1s, kill: n2"})
+    void a_step_has_no_trigger_and_no_id_of_its_own(String typed) {
+        assertThatThrownBy(() -> steps.read(0, typed)).hasMessageContaining("this step begins now");
+    }
 }

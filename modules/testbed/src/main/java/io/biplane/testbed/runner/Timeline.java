@@ -17,6 +17,7 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.ClusterHealth.Lack;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,8 @@ final class Timeline {
 
         /** What of it did not happen as written. */
         final List<StepOutcome> misses = new ArrayList<>();
+        /** What it may come to all the same. */
+        final Set<StepOutcome.Ending> excused = EnumSet.noneOf(StepOutcome.Ending.class);
         /** What is true if it never completes; empty when its own end is all it waits for. */
         Otherwise otherwise = new Otherwise(StepOutcome.Ending.CUT_OFF, "");
 
@@ -110,6 +113,12 @@ final class Timeline {
         StepState state = new StepState(step);
         steps.add(state);
         arm(List.of(state));
+    }
+
+    void excuse(String step, StepOutcome.Ending ending) {
+        steps.stream()
+                .filter(state -> state.step.id().equals(step))
+                .forEach(state -> state.excused.add(ending));
     }
 
     /**
@@ -269,7 +278,9 @@ final class Timeline {
             } else if (state.completedAtNanos < 0 && hasAnEnd(state.step)) {
                 own.add(outcome(
                         state, StepOutcome.Ending.CUT_OFF, "the run ended before it was over"));
-            } else if (own.isEmpty()) {
+            }
+            own.removeIf(outcome -> state.excused.contains(outcome.ending()));
+            if (own.isEmpty()) {
                 own.add(outcome(state, StepOutcome.Ending.HAPPENED, ""));
             }
             outcomes.addAll(own);

@@ -38,6 +38,7 @@ import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.budget.ClusterHealth;
 import io.biplane.testbed.runner.driven.DrivenRun;
@@ -369,6 +370,11 @@ final class VariantRun implements AutoCloseable {
         }
 
         @Override
+        public void excuse(String step, StepOutcome.Ending ending) {
+            timeline.excuse(step, ending);
+        }
+
+        @Override
         public Optional<FaultWindow> window(String step) {
             return timeline.windows().stream()
                     .filter(window -> window.step().equals(step))
@@ -401,7 +407,7 @@ final class VariantRun implements AutoCloseable {
         public boolean isServed(RangeRef range) {
             return targets.range(range)
                     .filter(placed -> placed.cluster().nodes().stream()
-                            .filter(SimNode::isReady)
+                            .filter(node -> node.isReady() && !node.host().cpu().isPaused())
                             .anyMatch(node -> placed.cluster().serves(placed.id(), node.name())))
                     .isPresent();
         }

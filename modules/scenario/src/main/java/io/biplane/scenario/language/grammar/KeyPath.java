@@ -28,6 +28,9 @@ import java.util.regex.Pattern;
 public record KeyPath(List<String> keys) {
     private static final Pattern KEY = Pattern.compile("\"([^\"]*)\"|[^.\"]+");
 
+    /** A key of {@code compare} is a path, and may have quotes of its own. */
+    private static final Pattern COMPARED = Pattern.compile("compare\\.\"(.*)\"");
+
     public KeyPath {
         keys = List.copyOf(keys);
     }
@@ -41,6 +44,10 @@ public record KeyPath(List<String> keys) {
 
     /** Reads a path, which may mean nothing in any file. */
     public static KeyPath parse(String text) {
+        Matcher compared = COMPARED.matcher(text);
+        if (compared.matches()) {
+            return new KeyPath(List.of(ScenarioKeys.COMPARE.name(), compared.group(1)));
+        }
         List<String> keys = new ArrayList<>();
         Matcher matcher = KEY.matcher(text);
         while (matcher.find()) {

@@ -50,7 +50,7 @@ public final class VerbKeys {
             "wait",
             Quantities.DURATION,
             "10m",
-            "Longest time for the whole drain (--drain-wait); raised to what the settings give its phases.");
+            "Longest time for the whole drain (--drain-wait); raised to what the system's settings give its phases.");
     public static final SchemaKey<Boolean> SHUTDOWN = defaulted(
             "shutdown",
             Names.BOOLEAN,

@@ -7,6 +7,7 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.runner.api.StepOutcome;
 
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public interface DrivenRun {
      */
     void begin(TimelineStep step);
 
+    /** Lets a step, by its id, count as written though it comes to this: who leads has meant it. */
+    void excuse(String step, StepOutcome.Ending ending);
+
     /** When a step began and was over, by its id; empty while it has not begun. */
     Optional<FaultWindow> window(String step);
 
@@ -45,7 +49,7 @@ public interface DrivenRun {
     /** The nodes that are meant now, by name; empty when nobody has a role that is named. */
     List<String> nodes(List<Target> targets);
 
-    /** Whether a node that is up may serve a range under its lease now. */
+    /** Whether a node that is up, and not paused, may serve a range under its lease now. */
     boolean isServed(RangeRef range);
 
     /** How often a kind of state change was seen since the run's zero. */
