@@ -14,6 +14,7 @@ import io.biplane.kernel.queue.SimEvent;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class SimDisk {
 
     /** The disk's own speed, without any fault. */
     private DeviceSpec device;
+
+    private final Map<Refusal, List<Runnable>> listeners = new EnumMap<>(Refusal.class);
+
     /** The disk's own, without any fault. */
     private long capacityBytes;
     /** Latencies that stand in place of the disk's own; none when no fault slows it. */
@@ -96,6 +100,12 @@ public final class SimDisk {
         faults.onChange(this::faultsChanged);
     }
 
+    /** What a disk can refuse. */
+    public enum Refusal {
+        NO_ROOM,
+        FAILED_SYNC
+    }
+
     private record Change(String volume, long growthBytes, SimulatedVolumes.Undo undo) {}
 
     private record AskedSync(LoopProcess process, SyncListener listener, long coversCount) {}
@@ -114,7 +124,20 @@ public final class SimDisk {
     }
 
     boolean hasRoomFor(long bytes) {
-        return usedBytes + bytes <= roomBytes;
+        boolean fits = usedBytes + bytes <= roomBytes;
+        if (!fits) {
+            happens(Refusal.NO_ROOM);
+        }
+        return fits;
+    }
+
+    /** Has something done once, when the disk next refuses in that way. For observers. */
+    public void whenNext(Refusal refusal, Runnable listener) {
+        listeners.computeIfAbsent(refusal, none -> new ArrayList<>()).add(listener);
+    }
+
+    private void happens(Refusal refusal) {
+        Optional.ofNullable(listeners.remove(refusal)).ifPresent(all -> all.forEach(Runnable::run));
     }
 
     long changeCount() {
@@ -226,6 +249,8 @@ public final class SimDisk {
             }
             if (!failingSyncs) {
                 promisedCount = Math.max(promisedCount, oldest.coversCount());
+            } else {
+                happens(Refusal.FAILED_SYNC);
             }
             SyncOutcome outcome = failingSyncs ? SyncOutcome.FAILED : SyncOutcome.SYNCED;
             tell(oldest.process(), () -> oldest.listener().onSync(outcome));

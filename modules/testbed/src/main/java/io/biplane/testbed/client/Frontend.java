@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /**
  * Sends new connections to one virtual cluster to healthy nodes in turn. It asks every node's
  * {@code /health?ready=1} for that virtual cluster each interval; a check not answered before the
- * next one is due has failed.
+ * next one is due has failed. An answer that comes later counts for the check under way.
  */
 final class Frontend extends AbstractBehavior<Frontend.Command> {
     private final HostServices services;

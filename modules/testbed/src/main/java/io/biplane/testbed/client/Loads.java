@@ -429,4 +429,11 @@ public final class Loads {
         String written = String.valueOf(value);
         return written.startsWith("-") ? "(" + written + ")" : written;
     }
+
+    /** Whether nothing of a load is due any more, and its clients wait for nothing. */
+    public boolean isOver(String load) {
+        return simulation.nowNanos() - zeroNanos
+                        >= load(load).config().schedule().untilNanos()
+                && recorder.waiting(load).findAny().isEmpty();
+    }
 }

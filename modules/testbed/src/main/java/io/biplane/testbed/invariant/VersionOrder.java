@@ -123,6 +123,12 @@ public final class VersionOrder {
                 .toList();
     }
 
+    /** Whether a virtual cluster has a service, by the rows that any node has read last. */
+    public boolean hasService(String virtualCluster) {
+        return virtualCluster.equals(SYSTEM)
+                || served.values().stream().anyMatch(names -> names.contains(virtualCluster));
+    }
+
     /** A node has read which virtual clusters are to be served; the system is none of them. */
     public void read(String host, Collection<String> virtualClusters) {
         virtualClusters.forEach(name -> active.putIfAbsent(name, active.get(SYSTEM)));

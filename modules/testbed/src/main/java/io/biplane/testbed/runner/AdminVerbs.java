@@ -2,6 +2,7 @@ package io.biplane.testbed.runner;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.Membership;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -13,6 +14,7 @@ import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -26,6 +28,7 @@ import io.biplane.testbed.runner.step.StepEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
@@ -36,7 +39,7 @@ final class AdminVerbs {
      */
     private static final long ARRIVAL_NANOS = 10_000_000_000L;
 
-    /** A node that stands still or is cut off leaves without the end of its drain. Our choice. */
+    /** From then on a node that is not live leaves without the end of its drain. Our choice. */
     private static final long DRAIN_NANOS = 30_000_000_000L;
 
     /** A server that drains refuses in no time, and may be the only one. Our choice. */
@@ -130,6 +133,7 @@ final class AdminVerbs {
             dismiss(left.subList(1, left.size()), done);
         };
         drain(
+                first.cluster(),
                 first.location().machine(),
                 first.node(),
                 () -> setMembership(
@@ -140,7 +144,7 @@ final class AdminVerbs {
      * So that it has no clients and no leases of descriptors. Source: docs/reference/operations.md
      * §3.
      */
-    private void drain(SimNode machine, NodeId node, Runnable next) {
+    private void drain(SimCluster cluster, SimNode machine, NodeId node, Runnable next) {
         if (!machine.isReady() || !machine.id().equals(Optional.of(node))) {
             next.run();
             return;
@@ -153,7 +157,9 @@ final class AdminVerbs {
             }
         };
         machine.drain(DrainOptions.DEFAULT, outcome -> once.run());
-        world.simulation().after(DRAIN_NANOS, once);
+        BooleanSupplier isNotWaitedFor = () ->
+                isOver[0] || Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING;
+        world.simulation().after(DRAIN_NANOS, () -> waiting.until(isNotWaitedFor, once));
     }
 
     private void setMembership(
@@ -202,7 +208,7 @@ final class AdminVerbs {
                     firing.progress()
                             .note("step " + firing.step().id() + ": " + lost.message()
                                     + "; it is sent again");
-                    if (isTurnedAway(lost, firing)) {
+                    if (isTurnedAway(lost, virtualCluster, firing)) {
                         world.simulation().after(TURNED_AWAY_NANOS, again);
                     } else {
                         again.run();
@@ -272,8 +278,8 @@ final class AdminVerbs {
                         world.clusters().addressOf(virtualCluster),
                         statement,
                         result -> result.error()
-                                .filter(error ->
-                                        isLost(error, firing) || isTurnedAway(error, firing))
+                                .filter(error -> isLost(error, firing)
+                                        || isTurnedAway(error, virtualCluster, firing))
                                 .ifPresentOrElse(lost, () -> {
                                     judge(result, rows, firing);
                                     progress.complete();
@@ -291,9 +297,14 @@ final class AdminVerbs {
                         && !isWanted(error, firing);
     }
 
-    /** Whether a server that drains has turned away what any other would do as well. */
-    private static boolean isTurnedAway(SqlError error, Firing firing) {
-        return error.state() == SqlState.ADMIN_SHUTDOWN
+    /**
+     * Whether a server that drains, or is started anew, has turned away what any other would do.
+     */
+    private boolean isTurnedAway(SqlError error, String virtualCluster, Firing firing) {
+        String name = world.clusters().addressOf(virtualCluster);
+        boolean isComing = error.state() == SqlState.CONNECTION_EXCEPTION
+                && world.clusters().of(virtualCluster).versionOrder().hasService(name);
+        return (error.state() == SqlState.ADMIN_SHUTDOWN || isComing)
                 && !(firing.step().verb() instanceof AdminVerb.Sql)
                 && !isWanted(error, firing);
     }

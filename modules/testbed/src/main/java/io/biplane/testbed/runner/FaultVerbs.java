@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.kernel.disk.Damage;
+import io.biplane.kernel.disk.SimDisk;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kvserver.store.Store;
 import io.biplane.scenario.timeline.ActorName;
@@ -22,6 +23,8 @@ import io.biplane.testbed.runner.budget.BudgetGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -194,11 +197,30 @@ final class FaultVerbs {
     }
 
     void fillDisk(MachineFault.DiskFull verb, Firing firing) {
+        awaits(SimDisk.Refusal.NO_ROOM, "no write was refused on ", firing);
         onDisks(new HostFault.SmallDisk(0), firing);
     }
 
     void failSyncs(MachineFault.SyncError verb, Firing firing) {
+        awaits(SimDisk.Refusal.FAILED_SYNC, "no sync failed on ", firing);
         onDisks(new HostFault.FailingSyncs(), firing);
+    }
+
+    /**
+     * A step has no effect unless one of its disks refuses; a node that never ran is told apart.
+     */
+    private void awaits(SimDisk.Refusal refusal, String otherwise, Firing firing) {
+        Set<String> ran = new TreeSet<>();
+        Set<String> met = new TreeSet<>();
+        for (String name : firing.nodes()) {
+            world.clusters().node(name).whenRunning(() -> ran.add(name));
+            world.simulation().host(name).disk().whenNext(refusal, () -> met.add(name));
+        }
+        lasting.atItsEnd(firing, () -> {
+            if (met.isEmpty()) {
+                ran.forEach(name -> firing.missed(StepOutcome.Ending.NO_EFFECT, otherwise + name));
+            }
+        });
     }
 
     void loseSyncs(MachineFault.LostSync verb, Firing firing) {
@@ -253,13 +275,21 @@ final class FaultVerbs {
         onMachines(new HostFault.Pause(), firing);
     }
 
+    private void judge(ClientFault verb, Firing firing) {
+        if (world.loads().isOver(verb.load())) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, "the load " + verb.load() + " is over");
+        }
+    }
+
     void pauseClients(ClientFault.PauseClients verb, Firing firing) {
+        judge(verb, firing);
         lasting.began(
                 firing,
                 of(firing).begin(new HostFault.Pause(), List.of(Loads.hostOf(verb.load()))));
     }
 
     void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
+        judge(verb, firing);
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();

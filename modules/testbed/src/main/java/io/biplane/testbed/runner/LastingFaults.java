@@ -111,7 +111,10 @@ final class LastingFaults {
 
     /** Has a step judged when its fault ends, or else the run. */
     void atItsEnd(Firing firing, Runnable judge) {
-        unjudged.put(firing.step().id(), judge);
+        unjudged.merge(firing.step().id(), judge, (first, next) -> () -> {
+            first.run();
+            next.run();
+        });
     }
 
     private void judge(String stepId) {
