@@ -8,11 +8,15 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.delivery.WorkPullingProducerController;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.pattern.CircuitBreaker;
+import akka.pattern.CircuitBreakerOpenException;
 import akka.pattern.Patterns;
 import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.SnapshotMetadata;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
@@ -43,6 +47,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -188,6 +193,28 @@ class AkkaHidesNothingTest {
         void jitter(Simulation simulation, SimClock clock) {
             SupervisorStrategy.restartWithBackoff(SECOND, SECOND, 0.2);
             clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void breakerJitter(Simulation simulation, SimClock clock) {
+            var scheduler =
+                    told(simulation, clock, Behaviors.empty()).classicSystem().scheduler();
+            CircuitBreaker.create(scheduler, 2, SECOND, SECOND).withRandomFactor(0.5);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void breakerClock() {
+            new CircuitBreakerOpenException(null, "open").remainingDuration();
+        }
+
+        @BiplaneTest(seeds = 1)
+        void snapshotClock() {
+            new SnapshotMetadata("a", 1, 0).timestamp();
+        }
+
+        @BiplaneTest(seeds = 1)
+        void pulledWork() {
+            WorkPullingProducerController.create(String.class, "a", null, Optional.empty());
         }
 
         @BiplaneTest(seeds = 1)
@@ -363,6 +390,10 @@ class AkkaHidesNothingTest {
         "randomPool, PoolRouter.withRandomRouting: take withRoundRobinRouting",
         "group,      Routers.group: a group routes at random",
         "jitter,     SupervisorStrategy.restartWithBackoff: its jitter is real chance",
+        "breakerJitter, CircuitBreaker.withRandomFactor: its jitter is real chance",
+        "breakerClock, remainingDuration: it goes by the real clock",
+        "snapshotClock, SnapshotMetadata.timestamp: it goes by the real clock",
+        "pulledWork, WorkPullingProducerController.create: it picks workers at random",
         "limit,      RestartSupervisorStrategy.withLimit: its window is real time",
         "restartedStream, RestartSource.withBackoff: its back-off goes by real time",
         "materializer, Materializer.createMaterializer: it blocks",

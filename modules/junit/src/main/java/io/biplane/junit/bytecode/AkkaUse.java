@@ -15,7 +15,7 @@ final class AkkaUse {
     private static final Pattern WITH_JITTER =
             Pattern.compile("akka/(actor/typed/\\S+\\.restartWithBackoff|pattern/Patterns\\.retry"
                     + "|pattern/BackoffOpts\\.on(Failure|Stop)|stream/RestartSettings\\.create)"
-                    + "\\(.*Duration;D.*");
+                    + "\\(.*Duration;D.*|akka/pattern/CircuitBreaker\\.withRandomFactor\\(.*");
 
     /** Operators of streams that look at {@code System.nanoTime}; others go by timers alone. */
     private static final Pattern TIMED_STREAM = Pattern.compile(
@@ -64,8 +64,15 @@ final class AkkaUse {
         if (WITH_JITTER.matcher(called).matches() && !call.isAfterZero()) {
             return Optional.of("its jitter is real chance; write 0.0 for the random factor");
         }
+        if (called.startsWith("akka/pattern/CircuitBreakerOpenException.remainingDuration(")
+                || called.matches("akka/persistence/(typed/)?SnapshotMetadata\\.timestamp\\(.*")) {
+            return Optional.of("it goes by the real clock; take the time of HostServices");
+        }
         if (!call.owner().startsWith(TYPED)) {
             return Optional.empty();
+        }
+        if (call.owner().endsWith("/WorkPullingProducerController") && calls(call, "create")) {
+            return Optional.of("it picks workers at random; take a ProducerController for each");
         }
         if (calls(call, "withRandomRouting")) {
             return Optional.of("take withRoundRobinRouting");

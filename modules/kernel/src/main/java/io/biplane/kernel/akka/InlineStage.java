@@ -1,9 +1,12 @@
 package io.biplane.kernel.akka;
 
+import akka.pattern.AskTimeoutException;
+
 import io.biplane.kernel.context.SimulationContext;
 
 import scala.Function1;
 import scala.concurrent.Future;
+import scala.concurrent.Promise;
 import scala.runtime.BoxedUnit;
 import scala.util.Failure;
 import scala.util.Success;
@@ -13,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -45,9 +47,18 @@ public class InlineStage<T> extends CompletableFuture<T> implements Function1<Tr
         this.wrapped = wrapped;
     }
 
-    /** The Scala future this stands for. */
+    /**
+     * The Scala future this stands for, as its holder sees it. Akka's retries, circuit breakers and
+     * streams go on with this one, and must not hear of a reply that is still on its way.
+     */
     public Future<T> wrapped() {
-        return wrapped;
+        if (holder.isEmpty()) {
+            return wrapped;
+        }
+        Promise<T> arrived = Promise.apply();
+        super.whenComplete((value, failure) ->
+                arrived.complete(failure == null ? new Success<>(value) : new Failure<>(failure)));
+        return arrived.future();
     }
 
     @Override
@@ -58,7 +69,7 @@ public class InlineStage<T> extends CompletableFuture<T> implements Function1<Tr
             if (completer.isPresent() && completer.get() != holder.get()) {
                 Object outcome = result.isSuccess() ? result.get() : result;
                 Runnable timeOut = () -> completeExceptionally(
-                        new TimeoutException("the reply to an ask was lost or came too late"));
+                        new AskTimeoutException("the reply to an ask was lost or came too late"));
                 context.carryReply(holder.get(), outcome, this::arrived, timeOut);
                 return BoxedUnit.UNIT;
             }
