@@ -59,11 +59,13 @@ final class IndexStatements {
         return store.load(transaction).flatMap(catalog -> {
             TableDescriptor table =
                     TableNames.changed(TableNames.resolve(catalog, create.table()), create.table());
-            boolean isThere = create.index()
-                    .name()
-                    .flatMap(name -> table.index(name.text()))
-                    .isPresent();
-            if (isThere && create.isIfNotExists()) {
+            Optional<IndexDescriptor> there =
+                    create.index().name().flatMap(name -> table.index(name.text()));
+            if (there.isPresent() && create.isIfNotExists()) {
+                // One that is half made may lack rows, and keep none unique: this statement
+                // finishes it.
+                there.filter(index -> !index.isReadable())
+                        .ifPresent(index -> isHalfDone(table, index, true));
                 return Promise.ready("CREATE INDEX");
             }
             TableDescriptor changed = IndexDefinitions.add(table, create.index(), looks.isEmpty());

@@ -7,6 +7,7 @@ import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -85,22 +86,46 @@ public final class SchemaStatements {
         return store.isEmpty(transaction, table);
     }
 
+    /** What the second half has come to. */
+    public enum Finish {
+        DONE,
+        /** A new index has gone again. */
+        LACKED_ROWS,
+        /** Another has finished the index that is being dropped: the first half was done anew. */
+        HALF_DONE
+    }
+
     /**
      * Does the second half, if the table and the index are still there.
      *
-     * @param isWhole whether queries may use a new index; else it goes again
+     * @param isWhole whether queries may use a new index; else it goes again, unless another has
+     *     found it whole before
      */
-    public Promise<Boolean> finish(boolean isWhole, KvTransaction transaction) {
+    public Promise<Finish> finish(boolean isWhole, KvTransaction transaction) {
         IndexStatements.HalfDone half = indexes.halfDone().orElseThrow();
+        Finish usual = isWhole ? Finish.DONE : Finish.LACKED_ROWS;
         return store.load(transaction).map(catalog -> {
-            catalog.table(half.table().id())
-                    .filter(now -> now.indexes().stream()
-                            .anyMatch(index -> index.id() == half.index().id()))
-                    .map(now -> half.isNew() && isWhole
-                            ? now.replacing(half.index().readable(true))
-                            : now.without(half.index().name()))
-                    .ifPresent(changed -> store.change(transaction, changed));
-            return true;
+            Optional<TableDescriptor> table = catalog.table(half.table().id());
+            Optional<IndexDescriptor> index = table.stream()
+                    .flatMap(now -> now.indexes().stream())
+                    .filter(one -> one.id() == half.index().id())
+                    .findFirst();
+            if (index.isEmpty()) {
+                return usual;
+            }
+            if (!index.get().isReadable()) {
+                store.change(
+                        transaction,
+                        half.isNew() && isWhole
+                                ? table.get().replacing(index.get().readable(true))
+                                : table.get().without(index.get().name()));
+                return usual;
+            }
+            if (half.isNew()) {
+                return Finish.DONE;
+            }
+            store.change(transaction, table.get().replacing(index.get().readable(false)));
+            return Finish.HALF_DONE;
         });
     }
 

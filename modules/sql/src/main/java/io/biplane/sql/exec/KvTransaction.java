@@ -55,8 +55,9 @@ public interface KvTransaction {
     /**
      * Demands that the table descriptor at {@code key} has that version when the transaction
      * commits; otherwise commit answers {@link CommitResult.GuardFailed}. SQL guards the descriptor
-     * of each table it writes to, so that a stale plan cannot write. The check may be answered from
-     * a lease or watch on the key that the adapter holds, if that is as good as reading it.
+     * of each table that a writing transaction uses, so that a stale plan cannot write. The check
+     * may be answered from a lease or watch on the key that the adapter holds, if that is as good
+     * as reading it.
      */
     void guard(Key key, long version);
 

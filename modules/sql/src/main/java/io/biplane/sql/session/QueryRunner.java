@@ -4,7 +4,9 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.ChangeExecutor;
+import io.biplane.sql.change.ReadTables;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -96,12 +98,17 @@ final class QueryRunner {
             transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction counting =
                     new CountingTransaction(open.get().kv(), bounds.resources(work));
+            guard(transaction.toGuard(plan), counting);
             return informed(
                             compiled,
                             work,
                             () -> execute(plan.action(), context(run, compiled, counting, false)))
                     .map(outcome -> result(compiled, request.statement(), outcome, work));
         });
+    }
+
+    private void guard(List<TableDescriptor> tables, KvTransaction kv) {
+        tables.forEach(table -> server.catalogStore().guard(kv, table));
     }
 
     private ExecContext context(
@@ -163,6 +170,9 @@ final class QueryRunner {
         TxnOptions options = TxnOptions.implicit(!plan.isWrite(), number);
         KvTransaction kv =
                 new CountingTransaction(connection.begin(options), bounds.resources(run.work()));
+        if (plan.isWrite() && plan.tables().size() > 1) {
+            guard(new ReadTables().before(plan, Collections.emptySet()), kv);
+        }
         Promise<PlanExecutor.Outcome> executing;
         try {
             executing = informed(

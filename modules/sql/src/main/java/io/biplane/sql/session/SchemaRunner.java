@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.SchemaStatements;
+import io.biplane.sql.ddl.SchemaStatements.Finish;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -83,8 +84,9 @@ final class SchemaRunner {
             Statement.Schema statement, int number, WorkCounters work) {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
-        SchemaStatements statements =
-                new SchemaStatements(server.catalogStore(), table -> isEmpty(table, 0));
+        SchemaStatements statements = new SchemaStatements(
+                server.catalogStore(),
+                table -> bounds.cancellation().orCancelled(isEmpty(table, 0)));
         Promise<String> changing;
         try {
             changing = statements.change(statement, kv);
@@ -134,19 +136,20 @@ final class SchemaRunner {
     private Promise<StatementResult> finished(SchemaStatements statements, StatementResult done) {
         return look(statements::isWhole, 0)
                 .flatMap(isWhole -> finish(statements, isWhole, 0)
-                        .flatMap(finished -> controlPlane.tellOfTables(true))
-                        .map(told -> isWhole))
+                        .flatMap(finish -> controlPlane.tellOfTables(true).map(told -> finish)))
                 .recover(error -> Promise.failed(
                         SqlError.of(SqlState.STATEMENT_COMPLETION_UNKNOWN, error.message())))
-                .map(isWhole -> {
-                    if (!isWhole) {
+                .flatMap(finish -> {
+                    if (finish == Finish.LACKED_ROWS) {
                         throw Unsupported.INDEX_WITH_ROWS.at(0, "CREATE INDEX").toException();
                     }
-                    return done;
+                    return finish == Finish.HALF_DONE
+                            ? finished(statements, done)
+                            : Promise.ready(done);
                 });
     }
 
-    private Promise<Boolean> finish(SchemaStatements statements, boolean isWhole, int number) {
+    private Promise<Finish> finish(SchemaStatements statements, boolean isWhole, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
         return statements
                 .finish(isWhole, kv)
@@ -154,14 +157,13 @@ final class SchemaRunner {
                     kv.rollback();
                     return Promise.failed(error);
                 })
-                .flatMap(changed -> kv.commit())
-                .map(result -> {
+                .flatMap(finish -> kv.commit().map(result -> {
                     TransactionScope.error(result).ifPresent(error -> {
                         throw error.toException();
                     });
                     server.catalogCache().invalidate();
-                    return true;
-                })
+                    return finish;
+                }))
                 .recover(error -> mayRetry(number, error)
                         ? finish(statements, isWhole, number + 1)
                         : Promise.failed(error));

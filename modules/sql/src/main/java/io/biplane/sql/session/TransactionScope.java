@@ -2,11 +2,13 @@ package io.biplane.sql.session;
 
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.change.ReadTables;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.plan.PhysicalPlan;
 
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class TransactionScope {
 
     private final Set<Long> madeTables = new TreeSet<>();
     private final KnownTables knownTables = new KnownTables();
+    private final ReadTables readTables = new ReadTables();
 
     /** The tables that the server knew when the first was used, and those used since. */
     private static final class KnownTables {
@@ -97,6 +100,11 @@ final class TransactionScope {
         if (changed.isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
             throw restart(SCHEMA_CHANGED).toException();
         }
+    }
+
+    /** The tables that a commit depends on from this plan on, beside the one that it writes to. */
+    List<TableDescriptor> toGuard(PhysicalPlan plan) {
+        return readTables.before(plan, madeTables);
     }
 
     SessionState state() {
@@ -167,6 +175,7 @@ final class TransactionScope {
         open = Optional.empty();
         changed = Optional.empty();
         madeTables.clear();
+        readTables.clear();
         knownTables.used.clear();
         knownTables.hasQueried = false;
         state = SessionState.IDLE;

@@ -259,6 +259,100 @@ class DescriptorLeasesTest {
     }
 
     /** How long statements take, all of which succeed. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DROP INDEX by_v",
+                "DROP TABLE p; CREATE TABLE p (k INT8 PRIMARY KEY, v STRING)"
+            })
+    void when_whatATransactionHasReadIsReplaced_then_itsWritesDoNotCommit(String change) {
+        seconds(
+                changer,
+                "CREATE TABLE p (k INT8 PRIMARY KEY, v STRING, INDEX by_v (v))",
+                "CREATE TABLE q (k INT8 PRIMARY KEY)");
+        seconds(user, "BEGIN", "SELECT count(*) FROM p WHERE v = 'a'", "INSERT INTO q VALUES (1)");
+        seconds(changer, change.split("; "));
+        seconds(
+                changer,
+                "BEGIN",
+                "SELECT count(*) FROM q",
+                "INSERT INTO p VALUES (1, 'a')",
+                "COMMIT");
+
+        assertThat(user.execute("COMMIT").error().map(SqlError::code)).contains("40001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SELECT 1, ''", "'INSERT INTO t VALUES (1, ''a'')', 0A000"})
+    void when_twoMakeOneIndex_then_bothSayWhatBecomesOfIt(String meanwhile, String code) {
+        String create = "CREATE UNIQUE INDEX IF NOT EXISTS by_v ON t (v)";
+        TestClient second = on("n2", "c3");
+        TestClient third = on("n2", "c4");
+        test.cluster.node("n3").kill();
+        int replies = changer.replies.size();
+        changer.send(create);
+        test.runFor(1);
+        second.send(create);
+        test.runFor(1);
+        seconds(third, meanwhile);
+        test.runUntil(() -> changer.replies.size() > replies && !second.replies.isEmpty(), 60);
+
+        assertThat(List.of(changer.replies.get(replies), second.replies.get(0)))
+                .extracting(reply -> reply.result().error().map(SqlError::code).orElse(""))
+                .containsOnly(code);
+        assertThat(reads(third)).isEqualTo(code.isEmpty());
+    }
+
+    /** The server on n1 is stuck from when it reads the index; it would miss the row. */
+    @Test
+    void when_anIndexIsFinishedAmidItsDrop_then_itIsKeptUntilNobodyReadsIt() {
+        TestClient dropper = on("n2", "c3");
+        TestClient writer = on("n2", "c4");
+        TestClient reader = on("n1", "c5");
+        test.cluster.node("n3").kill();
+        seconds(changer, "SET statement_timeout = '2s'");
+        changer.execute("CREATE INDEX by_v ON t (v)");
+        test.runFor(0.1);
+        dropper.send("DROP INDEX by_v");
+        test.runFor(34);
+        while (dropper.replies.isEmpty() && !reads(reader)) {
+            test.runFor(0.01);
+        }
+        test.runFor(0.01);
+        assertThat(reads(reader)).as("the two have met").isTrue();
+        test.cluster
+                .node("n1")
+                .host()
+                .begin(new HostFault.StalledActor("/user/virtual-clusters/main"));
+        test.runFor(3);
+        seconds(writer, "INSERT INTO t VALUES (1, 'a')");
+
+        assertThat(reader.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasSize(1);
+    }
+
+    @Test
+    void when_theRowsOfATableCannotBeRead_then_makingAnIndexTimesOut() {
+        seconds(changer, "SET statement_timeout = '2s'");
+        test.cluster.node("n2").host().begin(new HostFault.StalledActor("/user/kv-server"));
+
+        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
+                .contains("57014");
+    }
+
+    private TestClient on(String node, String name) {
+        TestClient client = test.client(name);
+        client.connect(node, "main");
+        return client;
+    }
+
+    /** Whether its queries go by the index. */
+    private static boolean reads(TestClient client) {
+        return client.execute("EXPLAIN SELECT k FROM t WHERE v = 'a'")
+                .rows()
+                .toString()
+                .contains("by_v");
+    }
+
     private double seconds(TestClient client, String... statements) {
         long beginNanos = test.sim.nowNanos();
         for (String statement : statements) {
