@@ -61,4 +61,25 @@ class CheckOwnTest {
                 .isEqualTo(1);
         assertThat(check.out()).contains("there is no number");
     }
+
+    /** Printed nothing. */
+    @Test
+    void a_run_without_a_check_says_so_in_json_too(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("none.yaml"), """
+                scenario: none
+                horizon: 200ms
+                warmup: 0s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s } }
+                """);
+        new Session()
+                .with("BIPLANE_OUT", folder.resolve("store").toString())
+                .run("run", file.toString(), "-q");
+
+        Session check = new Session();
+        assertThat(check.run(
+                        "check", folder.resolve("store/current").toString(), "--format", "json"))
+                .isEqualTo(3);
+        assertThat(check.out()).contains("\"outcome\":\"unknown\"", "asks for no check");
+    }
 }

@@ -19,6 +19,8 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.BiplaneEngine;
@@ -378,18 +380,29 @@ final class Trial {
          * it.
          */
         private void excuseWhatIsMeant(DrivenRun run) {
-            List<String> inForce = trace.begun().stream()
-                    .filter(step -> step.verb().facts().takesFor())
-                    .map(TimelineStep::id)
-                    .filter(run::isInForce)
+            List<TimelineStep> inForce = trace.begun().stream()
+                    .filter(step -> step.verb().facts().takesFor() && run.isInForce(step.id()))
                     .toList();
-            inForce.forEach(fault -> run.excuse(fault, StepOutcome.Ending.CUT_OFF));
+            inForce.stream()
+                    .filter(step -> !isStopping(step, run))
+                    .forEach(step -> run.excuse(step.id(), StepOutcome.Ending.CUT_OFF));
+            boolean mayLackQuorum = inForce.stream()
+                    .map(TimelineStep::verb)
+                    .anyMatch(verb ->
+                            FaultBudget.takesItsNodes(verb) || verb instanceof NetworkFault);
             for (String end : trace.ends()) {
                 run.excuse(end, StepOutcome.Ending.OVERLAPPED);
-                if (!inForce.isEmpty()) {
+                if (mayLackQuorum) {
                     run.excuse(end, StepOutcome.Ending.CUT_OFF);
                 }
             }
+        }
+
+        private static boolean isStopping(TimelineStep step, DrivenRun run) {
+            return step.verb() instanceof ProcessVerb.Stop
+                    && run.window(step.id()).stream()
+                            .flatMap(window -> window.machines().stream())
+                            .anyMatch(node -> run.clusters().node(node).isRunning());
         }
 
         /** A test may heal as the last thing it does; the nodes then get the time to start. */

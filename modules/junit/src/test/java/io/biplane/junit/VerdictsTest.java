@@ -158,6 +158,12 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void stop_under_way(Chaos chaos, SimClock clock) {
+            chaos.inject("stop: n2");
+            clock.run("20ms");
+        }
+
+        @BiplaneTest(seeds = 1)
         void times_of_nothing(Load load, SimClock clock) {
             clock.run("100ms");
             assertThat(load.since(Duration.ofMinutes(1)).p99()).isLessThan(Duration.ofSeconds(1));
@@ -312,6 +318,7 @@ class VerdictsTest {
             never_fired           | vacuous: with none of 1 seeds step late fired
             never_answered        | there was an answer to judge step ask by
             fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
+            stop_under_way        | strict fault-1: cut off
             times_of_nothing      | an operation of kv was due in the time that the test asks about
             times_of_the_future   | that the test asks about at VerdictsTest.java:
             future_by_a_helper    | , called at VerdictsTest.java:

@@ -124,7 +124,9 @@ public final class CheckLines {
                 : ExitCode.worst(all.stream()
                         .map(found -> HistoryCheck.code(found.outcome))
                         .toList());
-        String words = String.join("; ", all.stream().map(Found::words).toList());
+        String words = all.isEmpty()
+                ? "nothing was to be checked"
+                : String.join("; ", all.stream().map(Found::words).toList());
         if (isJson) {
             json(source, code, words, all.stream().map(Found::json).toList());
             return code;
@@ -134,7 +136,7 @@ public final class CheckLines {
                 .filter(one -> HistoryCheck.code(one) == code)
                 .findFirst()
                 .orElse(Outcome.UNKNOWN);
-        line(style.sign(worst), source, words.isEmpty() ? "nothing was to be checked" : words);
+        line(style.sign(worst), source, words);
         return code;
     }
 

@@ -38,6 +38,9 @@ public final class RunCheck {
     /** What the checks of one variant said; none if its scenario asks for none. */
     public record Findings(String label, List<Finding> all) {}
 
+    /** What is told where there is no finding. */
+    public static final String NONE_ASKED = "the scenario asks for no check of a history";
+
     /** By variant. */
     public static List<Findings> of(Path source) throws IOException, InvalidScenario {
         List<Findings> all = new ArrayList<>();

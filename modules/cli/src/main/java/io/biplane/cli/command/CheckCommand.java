@@ -23,6 +23,7 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.report.console.Style;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.testbed.result.Outcome;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -168,6 +169,10 @@ final class CheckCommand implements Callable<Integer> {
                     print(json(label, finding));
                     codes.add(HistoryCheck.code(finding.outcome()));
                 }
+                if (findings.all().isEmpty()) {
+                    print(json(
+                            label, new RunCheck.Finding("", Outcome.UNKNOWN, RunCheck.NONE_ASKED)));
+                }
                 continue;
             }
             print(style.heading("CHECKS" + (label.isEmpty() ? "" : "   " + style.plain(label))));
@@ -177,7 +182,7 @@ final class CheckCommand implements Callable<Integer> {
                 codes.add(HistoryCheck.code(finding.outcome()));
             }
             if (findings.all().isEmpty()) {
-                print("    the scenario asks for no check of a history");
+                print("    " + RunCheck.NONE_ASKED);
             }
         }
         return codes.isEmpty() ? ExitCode.INCONCLUSIVE : ExitCode.worst(codes);

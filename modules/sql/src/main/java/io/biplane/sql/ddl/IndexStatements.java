@@ -43,8 +43,10 @@ final class IndexStatements {
      *
      * @param table with it
      * @param isNew whether it is being made; else it is being dropped
+     * @param isAdopted whether another statement has done the first half
      */
-    record HalfDone(TableDescriptor table, IndexDescriptor index, boolean isNew) {}
+    record HalfDone(
+            TableDescriptor table, IndexDescriptor index, boolean isNew, boolean isAdopted) {}
 
     IndexStatements(
             CatalogStore store,
@@ -64,8 +66,7 @@ final class IndexStatements {
             if (there.isPresent() && create.isIfNotExists()) {
                 // One that is half made may lack rows, and keep none unique: this statement
                 // finishes it.
-                there.filter(index -> !index.isReadable())
-                        .ifPresent(index -> isHalfDone(table, index, true));
+                there.filter(index -> !index.isReadable()).ifPresent(index -> adopt(table, index));
                 return Promise.ready("CREATE INDEX");
             }
             TableDescriptor changed = IndexDefinitions.add(table, create.index(), looks.isEmpty());
@@ -94,9 +95,16 @@ final class IndexStatements {
         });
     }
 
+    private void adopt(TableDescriptor table, IndexDescriptor index) {
+        if (looks.isEmpty()) {
+            throw Unsupported.INDEX_IN_TRANSACTION.at(0, "CREATE INDEX").toException();
+        }
+        halfDone = Optional.of(new HalfDone(table, index, true, true));
+    }
+
     /** Within a larger transaction the table is its own, and all is done at once. */
     private void isHalfDone(TableDescriptor table, IndexDescriptor index, boolean isNew) {
-        halfDone = looks.map(any -> new HalfDone(table, index, isNew));
+        halfDone = looks.map(any -> new HalfDone(table, index, isNew, false));
     }
 
     /** The table with the index; 42702 if several have one of that name and none is meant. */

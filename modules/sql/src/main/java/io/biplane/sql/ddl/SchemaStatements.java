@@ -89,7 +89,7 @@ public final class SchemaStatements {
     /** What the second half has come to. */
     public enum Finish {
         DONE,
-        /** A new index has gone again. */
+        /** A new index cannot be used. It has gone again, unless another statement has made it. */
         LACKED_ROWS,
         /** Another has finished the index that is being dropped: the first half was done anew. */
         HALF_DONE
@@ -110,6 +110,11 @@ public final class SchemaStatements {
                     .flatMap(now -> now.indexes().stream())
                     .filter(one -> one.id() == half.index().id())
                     .findFirst();
+            // Another's index may keep rows unique, and is not this statement's to take away.
+            if (half.isAdopted()
+                    && !index.map(one -> isWhole || one.isReadable()).orElse(false)) {
+                return Finish.LACKED_ROWS;
+            }
             if (index.isEmpty()) {
                 return usual;
             }

@@ -241,8 +241,11 @@ final class LapseReasons {
                         .thenComparing(Losses.Stretch::count));
     }
 
-    private static Cause whyLost(LeaseGap gap, Losses.Stretch lost) {
-        String beats = gap.kind().equals("epoch") ? "heartbeats" : "messages";
+    private Cause whyLost(LeaseGap gap, Losses.Stretch lost) {
+        // Heartbeats go to who has the lease of the liveness range, and to nobody else.
+        String beats = gap.kind().equals("epoch") && lost.to().equals(judge(gap))
+                ? "heartbeats"
+                : "messages";
         return new Cause(
                 Kind.NETWORK,
                 lost.fromNanos(),

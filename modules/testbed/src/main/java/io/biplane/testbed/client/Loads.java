@@ -436,4 +436,10 @@ public final class Loads {
                         >= load(load).config().schedule().untilNanos()
                 && recorder.waiting(load).findAny().isEmpty();
     }
+
+    /** Whether the time has come from which a load's operations are due. */
+    public boolean hasBegun(String load) {
+        return simulation.nowNanos() - zeroNanos
+                >= load(load).config().schedule().fromNanos();
+    }
 }

@@ -123,10 +123,10 @@ public final class VersionOrder {
                 .toList();
     }
 
-    /** Whether a virtual cluster has a service, by the rows that any node has read last. */
-    public boolean hasService(String virtualCluster) {
+    /** Whether a virtual cluster has a service, by the rows that a node has read last. */
+    public boolean hasService(String host, String virtualCluster) {
         return virtualCluster.equals(SYSTEM)
-                || served.values().stream().anyMatch(names -> names.contains(virtualCluster));
+                || served.containsKey(host) && served.get(host).contains(virtualCluster);
     }
 
     /** A node has read which virtual clusters are to be served; the system is none of them. */

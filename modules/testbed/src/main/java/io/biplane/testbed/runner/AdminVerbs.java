@@ -302,8 +302,11 @@ final class AdminVerbs {
      */
     private boolean isTurnedAway(SqlError error, String virtualCluster, Firing firing) {
         String name = world.clusters().addressOf(virtualCluster);
+        SimCluster cluster = world.clusters().of(virtualCluster);
         boolean isComing = error.state() == SqlState.CONNECTION_EXCEPTION
-                && world.clusters().of(virtualCluster).versionOrder().hasService(name);
+                && cluster.operatorsNode()
+                        .filter(asked -> cluster.versionOrder().hasService(asked.name(), name))
+                        .isPresent();
         return (error.state() == SqlState.ADMIN_SHUTDOWN || isComing)
                 && !(firing.step().verb() instanceof AdminVerb.Sql)
                 && !isWanted(error, firing);

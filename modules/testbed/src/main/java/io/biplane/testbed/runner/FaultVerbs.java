@@ -275,21 +275,21 @@ final class FaultVerbs {
         onMachines(new HostFault.Pause(), firing);
     }
 
-    private void judge(ClientFault verb, Firing firing) {
-        if (world.loads().isOver(verb.load())) {
-            firing.missed(StepOutcome.Ending.NO_EFFECT, "the load " + verb.load() + " is over");
-        }
-    }
-
     void pauseClients(ClientFault.PauseClients verb, Firing firing) {
-        judge(verb, firing);
+        boolean wasOver = world.loads().isOver(verb.load());
+        lasting.atItsEnd(firing, () -> {
+            if (wasOver || !world.loads().hasBegun(verb.load())) {
+                firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        "nothing of the load " + verb.load() + " was due");
+            }
+        });
         lasting.began(
                 firing,
                 of(firing).begin(new HostFault.Pause(), List.of(Loads.hostOf(verb.load()))));
     }
 
     void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
-        judge(verb, firing);
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();

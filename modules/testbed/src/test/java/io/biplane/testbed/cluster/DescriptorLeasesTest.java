@@ -303,6 +303,26 @@ class DescriptorLeasesTest {
         assertThat(reads(third)).isEqualTo(code.isEmpty());
     }
 
+    @Test
+    void when_aHalfMadeIndexHasRows_then_whoAsksForItAgainIsRefusedAndLeavesIt() {
+        String create = "CREATE UNIQUE INDEX IF NOT EXISTS by_v ON t (v)";
+        TestClient second = on("n2", "c3");
+        ActiveFault stuck = stall("");
+        changer.send(create);
+        test.runFor(1);
+        test.cluster.node("n1").kill();
+        stuck.end();
+        test.cluster.node("n1").boot();
+        test.runFor(15);
+        seconds(second, "INSERT INTO t VALUES (1, 'a')", "BEGIN");
+
+        assertThat(second.execute(create).error().map(SqlError::code)).contains("0A000");
+        seconds(second, "ROLLBACK");
+        assertThat(second.execute(create).error().map(SqlError::code)).contains("0A000");
+        assertThat(second.execute("INSERT INTO t VALUES (2, 'a')").error().map(SqlError::code))
+                .contains("23505");
+    }
+
     /** The server on n1 is stuck from when it reads the index; it would miss the row. */
     @Test
     void when_anIndexIsFinishedAmidItsDrop_then_itIsKeptUntilNobodyReadsIt() {
