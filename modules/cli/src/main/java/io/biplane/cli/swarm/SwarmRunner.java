@@ -115,8 +115,7 @@ final class SwarmRunner {
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
-            List<String> missed = missed(swarm, floors, isLate);
-            missed.addAll(watch.impossible);
+            List<String> missed = missed(swarm, floors, isLate, watch);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId(), changes.ofFiles());
@@ -163,9 +162,10 @@ final class SwarmRunner {
     }
 
     /** @param isLate whether the budget has ended */
-    private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate) {
+    private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate, Watch watch) {
         List<String> missed =
                 new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
+        missed.addAll(watch.impossible);
         long unrepeated = Repetition.missing(swarm);
         if (environment.interruption().isRequested()) {
             missed.add("interrupted: after " + swarm.runs().size() + " of " + swarm.wanted()
