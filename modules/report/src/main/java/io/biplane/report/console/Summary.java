@@ -302,7 +302,7 @@ public final class Summary {
             return;
         }
         block("STEPS NOT AS WRITTEN");
-        missed.stream().filter(StepOutcome::isMistake).forEach(step -> missed(step, step.step()));
+        missed.stream().filter(step -> !step.isDrawn()).forEach(step -> missed(step, step.step()));
         Map<String, List<StepOutcome>> drawn = missed.stream()
                 .filter(StepOutcome::isDrawn)
                 .collect(Collectors.groupingBy(

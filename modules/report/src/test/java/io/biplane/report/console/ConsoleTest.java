@@ -154,6 +154,7 @@ class ConsoleTest {
                 id.replaceAll("#.*", ""),
                 ending,
                 isDrawn,
+                false,
                 detail,
                 OptionalLong.of(12 * SECOND),
                 scenario.timeline().get(0).position());

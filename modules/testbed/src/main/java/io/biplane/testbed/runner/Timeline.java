@@ -76,7 +76,7 @@ final class Timeline {
 
         /** What of it did not happen as written. */
         final List<StepOutcome> misses = new ArrayList<>();
-        /** What it may come to all the same. */
+        /** What it may come to without failing a strict run. */
         final Set<StepOutcome.Ending> excused = EnumSet.noneOf(StepOutcome.Ending.class);
         /** What is true if it never completes; empty when its own end is all it waits for. */
         Otherwise otherwise = new Otherwise(StepOutcome.Ending.CUT_OFF, "");
@@ -278,9 +278,7 @@ final class Timeline {
             } else if (state.completedAtNanos < 0 && hasAnEnd(state.step)) {
                 own.add(outcome(
                         state, StepOutcome.Ending.CUT_OFF, "the run ended before it was over"));
-            }
-            own.removeIf(outcome -> state.excused.contains(outcome.ending()));
-            if (own.isEmpty()) {
+            } else if (own.isEmpty()) {
                 own.add(outcome(state, StepOutcome.Ending.HAPPENED, ""));
             }
             outcomes.addAll(own);
@@ -304,6 +302,7 @@ final class Timeline {
                 state.step.group(),
                 ending,
                 state.step.isDrawn(),
+                state.excused.contains(ending),
                 why,
                 state.firing.atNanos() < 0
                         ? OptionalLong.empty()

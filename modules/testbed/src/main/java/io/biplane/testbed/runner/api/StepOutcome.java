@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param ending whether it happened, and what kept it from that
  * @param isDrawn whether chance had a part in when or to whom it happens ({@code every},
  *     {@code any_node}); such a step may find nothing to do, which is no mistake of the file
+ * @param isExcused whether who leads the run has meant it to end so
  * @param detail why, in words; empty when it happened as written
  * @param atNanos since the run's zero; empty when it never fired
  * @param position of the step
@@ -22,6 +23,7 @@ public record StepOutcome(
         String group,
         Ending ending,
         boolean isDrawn,
+        boolean isExcused,
         String detail,
         OptionalLong atNanos,
         SourcePosition position) {
@@ -64,6 +66,6 @@ public record StepOutcome(
 
     /** Whether a strict run fails over it. */
     public boolean isMistake() {
-        return !isAsWritten() && !isDrawn;
+        return !isAsWritten() && !isDrawn && !isExcused;
     }
 }

@@ -31,7 +31,7 @@ public interface DrivenRun {
      */
     void begin(TimelineStep step);
 
-    /** Lets a step, by its id, count as written though it comes to this: who leads has meant it. */
+    /** A step, by its id, that comes to this fails no strict run; reports still tell of it. */
     void excuse(String step, StepOutcome.Ending ending);
 
     /** When a step began and was over, by its id; empty while it has not begun. */
