@@ -33,6 +33,11 @@ final class AkkaUse {
     private static final Pattern MATERIALIZER_OF_SYSTEM = Pattern.compile(
             "akka/stream/Materializer\\.createMaterializer\\(Lakka/actor/ClassicActorSystemProvider;.*");
 
+    /** Values that Akka has taken from the real clock. */
+    private static final Pattern REAL_TIME =
+            Pattern.compile("akka/(pattern/CircuitBreakerOpenException\\.remainingDuration"
+                    + "|persistence/(typed/)?SnapshotMetadata\\.timestamp)\\(.*");
+
     private AkkaUse() {}
 
     /**
@@ -64,8 +69,7 @@ final class AkkaUse {
         if (WITH_JITTER.matcher(called).matches() && !call.isAfterZero()) {
             return Optional.of("its jitter is real chance; write 0.0 for the random factor");
         }
-        if (called.startsWith("akka/pattern/CircuitBreakerOpenException.remainingDuration(")
-                || called.matches("akka/persistence/(typed/)?SnapshotMetadata\\.timestamp\\(.*")) {
+        if (REAL_TIME.matcher(called).matches()) {
             return Optional.of("it goes by the real clock; take the time of HostServices");
         }
         if (!call.owner().startsWith(TYPED)) {

@@ -7,6 +7,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -124,9 +125,8 @@ record RunSql(String virtualCluster) implements Sql {
 
     /** The first of those that reach most others; one that drains only if there is no other. */
     private static Optional<SimNode> gateway(SimCluster cluster) {
-        List<SimNode> awake = cluster.nodes().stream()
-                .filter(node -> node.isReady() && !node.host().cpu().isPaused())
-                .toList();
+        List<SimNode> awake =
+                cluster.nodes().stream().filter(Availability::answers).toList();
         Network network = cluster.simulation().network();
         return awake.stream()
                 .min(Comparator.comparing(SimNode::isDraining)

@@ -94,11 +94,15 @@ public final class Availability {
         return states;
     }
 
+    /** Whether a node has come up, and does not stand still. */
+    public static boolean answers(SimNode node) {
+        return node.isReady() && !node.host().cpu().isPaused();
+    }
+
     /** Whether a node would take part if it reached a majority. */
     public static boolean isUp(SimNode node) {
-        return node.isReady()
+        return answers(node)
                 && !node.isDraining()
-                && !node.host().cpu().isPaused()
                 && !node.isAskedToDrain()
                 && !node.host().disk().isStalled()
                 && node.host().faults().stream().noneMatch(Availability::refusesWrites);

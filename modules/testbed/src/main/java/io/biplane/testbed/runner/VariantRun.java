@@ -407,7 +407,7 @@ final class VariantRun implements AutoCloseable {
         public boolean isServed(RangeRef range) {
             return targets.range(range)
                     .filter(placed -> placed.cluster().nodes().stream()
-                            .filter(node -> node.isReady() && !node.host().cpu().isPaused())
+                            .filter(Availability::answers)
                             .anyMatch(node -> placed.cluster().serves(placed.id(), node.name())))
                     .isPresent();
         }
