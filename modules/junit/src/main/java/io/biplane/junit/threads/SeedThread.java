@@ -3,11 +3,11 @@ package io.biplane.junit.threads;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +31,12 @@ public final class SeedThread {
     private static final int JOIN_WAITS = 50;
 
     /** Groups that no run has. They are used again because Java 17 never forgets one. */
-    private static final Queue<Group> FREE = new ConcurrentLinkedQueue<>();
+    private static final Deque<Group> FREE = new ConcurrentLinkedDeque<>();
 
     private final Group group;
     private final Thread thread;
+    /** Daemons that earlier runs have left in the group. */
+    private final List<Thread> inherited;
     /** What the first other thread that called was told. */
     private final AtomicReference<IllegalStateException> foreignCall = new AtomicReference<>();
 
@@ -50,6 +52,7 @@ public final class SeedThread {
 
     private SeedThread(Group group, Runnable task) {
         this.group = group;
+        this.inherited = members();
         this.thread = new Thread(group, task, "biplane-seed");
         // What it starts is a daemon only where somebody says so.
         thread.setDaemon(false);
@@ -96,7 +99,7 @@ public final class SeedThread {
                         : null;
                 boolean isJoining = now != null
                         && now.getClass().getEnclosingClass() == CompletableFuture.class;
-                waits = isJoining && now == blocker && group.activeCount() == 1 ? waits + 1 : 0;
+                waits = isJoining && now == blocker && isAlone() ? waits + 1 : 0;
                 blocker = now;
             }
         }
@@ -108,12 +111,21 @@ public final class SeedThread {
         throw stuck;
     }
 
+    /**
+     * Whether the run has no thread that may still complete a future. One that waits without a
+     * limit does not, such as the idle daemon which Chronicle Map starts with its first store.
+     */
+    private boolean isAlone() {
+        return members().stream()
+                .allMatch(one -> one.getState() == Thread.State.WAITING || inherited.contains(one));
+    }
+
     private void end(String what) throws InterruptedException {
         thread.join();
         List<Thread> left = leftBehind();
         group.run = Optional.empty();
         if (left.isEmpty()) {
-            FREE.add(group);
+            FREE.push(group);
         }
         IllegalStateException call = foreignCall.get();
         if (call != null) {
@@ -132,20 +144,22 @@ public final class SeedThread {
     }
 
     private List<Thread> leftBehind() throws InterruptedException {
-        List<Thread> left = members();
+        List<Thread> left = nonDaemons();
         for (int waits = 0; !left.isEmpty() && waits < WAITS; ) {
             left.get(0).join(WAIT_MILLIS);
             waits += left.get(0).isAlive() ? 1 : 0;
-            left = members();
+            left = nonDaemons();
         }
         return left;
     }
 
+    private List<Thread> nonDaemons() {
+        return members().stream().filter(one -> !one.isDaemon()).toList();
+    }
+
     private List<Thread> members() {
         Thread[] all = new Thread[group.activeCount() + 1];
-        return Arrays.stream(all, 0, group.enumerate(all))
-                .filter(one -> !one.isDaemon())
-                .toList();
+        return Arrays.stream(all, 0, group.enumerate(all)).toList();
     }
 
     /** The run whose thread this is. */
