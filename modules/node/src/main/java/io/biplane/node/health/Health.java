@@ -31,13 +31,14 @@ public final class Health {
      * {@code GET /health?ready=1}.
      *
      * @param virtualCluster whose readiness is asked; empty means the default target
+     * @param check comes back with the answer; it stands for the connection that each check has
      */
     @TraceName("health.ready")
-    public record Ready(String virtualCluster, ActorRef<Answer> replyTo)
+    public record Ready(String virtualCluster, int check, ActorRef<Answer> replyTo)
             implements Command, WireMessage {
-        /** About the default target. */
-        public Ready(ActorRef<Answer> replyTo) {
-            this("", replyTo);
+        /** A question that is not told from others. */
+        public Ready(String virtualCluster, ActorRef<Answer> replyTo) {
+            this(virtualCluster, 0, replyTo);
         }
     }
 
@@ -51,9 +52,10 @@ public final class Health {
      * @param node who answers, such as {@code n2}
      * @param status {@link #OK} or {@link #UNAVAILABLE}
      * @param reason empty when all is well
+     * @param check that of the {@link Ready}; 0 for a {@link Live}
      */
     @TraceName("health.answer")
-    public record Answer(String node, int status, String reason) implements WireMessage {
+    public record Answer(String node, int status, String reason, int check) implements WireMessage {
         public boolean isOk() {
             return status == OK;
         }

@@ -25,18 +25,19 @@ public final class HealthActor {
             return Behaviors.receive(Health.Command.class)
                     .onMessage(Health.Ready.class, ready -> {
                         String reason = unready.apply(ready.virtualCluster());
-                        ready.replyTo().tell(answer(node, reason));
+                        ready.replyTo().tell(answer(node, reason, ready.check()));
                         return Behaviors.same();
                     })
                     .onMessage(Health.Live.class, live -> {
-                        live.replyTo().tell(answer(node, ""));
+                        live.replyTo().tell(answer(node, "", 0));
                         return Behaviors.same();
                     })
                     .build();
         });
     }
 
-    private static Health.Answer answer(String node, String reason) {
-        return new Health.Answer(node, reason.isEmpty() ? Health.OK : Health.UNAVAILABLE, reason);
+    private static Health.Answer answer(String node, String reason, int check) {
+        return new Health.Answer(
+                node, reason.isEmpty() ? Health.OK : Health.UNAVAILABLE, reason, check);
     }
 }

@@ -30,7 +30,9 @@ public final class NodeWire {
             WireCodec.of(
                     70,
                     Health.Ready.class,
-                    (ready, out) -> out.ref(ready.replyTo()).text(ready.virtualCluster()),
+                    (ready, out) -> out.ref(ready.replyTo())
+                            .text(ready.virtualCluster())
+                            .varint(ready.check()),
                     NodeWire::readReady),
             WireCodec.of(
                     71,
@@ -40,9 +42,11 @@ public final class NodeWire {
             WireCodec.of(
                     72,
                     Health.Answer.class,
-                    (answer, out) ->
-                            out.text(answer.node()).varint(answer.status()).text(answer.reason()),
-                    in -> new Health.Answer(in.text(), in.varint32(), in.text())));
+                    (answer, out) -> out.text(answer.node())
+                            .varint(answer.status())
+                            .text(answer.reason())
+                            .varint(answer.check()),
+                    in -> new Health.Answer(in.text(), in.varint32(), in.text(), checkOf(in))));
 
     private static final int REFRESH_ROWS = 1;
     private static final int VALIDATE = 2;
@@ -101,6 +105,10 @@ public final class NodeWire {
 
     private static Health.Ready readReady(WireReader in) {
         ActorRef<Health.Answer> replyTo = in.ref();
-        return new Health.Ready(in.text(), replyTo);
+        return new Health.Ready(in.text(), checkOf(in), replyTo);
+    }
+
+    private static int checkOf(WireReader in) {
+        return in.atEnd() ? 0 : in.varint32();
     }
 }

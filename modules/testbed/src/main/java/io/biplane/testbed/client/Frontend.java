@@ -21,7 +21,8 @@ import java.util.TreeSet;
 /**
  * Sends new connections to one virtual cluster to healthy nodes in turn. It asks every node's
  * {@code /health?ready=1} for that virtual cluster each interval; a check not answered before the
- * next one is due has failed. An answer that comes later counts for the check under way.
+ * next one is due has failed, whatever is answered later. Source: HAProxy's configuration manual,
+ * {@code inter}.
  */
 final class Frontend extends AbstractBehavior<Frontend.Command> {
     private final HostServices services;
@@ -30,6 +31,8 @@ final class Frontend extends AbstractBehavior<Frontend.Command> {
     private final boolean redispatches;
     private final ActorRef<Health.Answer> answers;
     private final TreeSet<String> unanswered = new TreeSet<>();
+    /** The number of the checks under way. */
+    private int round;
 
     /** What a front end takes. */
     sealed interface Command permits LoadBalancer.Pick, Answered, Check {}
@@ -89,7 +92,7 @@ final class Frontend extends AbstractBehavior<Frontend.Command> {
 
     private Behavior<Command> onAnswered(Answered answered) {
         String node = answered.answer().node();
-        if (unanswered.remove(node)) {
+        if (answered.answer().check() == round && unanswered.remove(node)) {
             note(node, answered.answer().isOk());
         }
         return this;
@@ -98,10 +101,11 @@ final class Frontend extends AbstractBehavior<Frontend.Command> {
     private Behavior<Command> onCheck() {
         List.copyOf(unanswered).forEach(node -> note(node, false));
         unanswered.clear();
+        round++;
         for (String node : pool.hosts()) {
             unanswered.add(node);
             services.transport()
-                    .send(node, Health.SERVICE, new Health.Ready(virtualCluster, answers));
+                    .send(node, Health.SERVICE, new Health.Ready(virtualCluster, round, answers));
         }
         return this;
     }
