@@ -1,7 +1,6 @@
 package io.biplane.kvserver.log;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.invariant.Invariant;
 import io.biplane.raft.HardState;
 import io.biplane.raft.log.Entry;
 import io.biplane.raft.log.EntrySlice;
@@ -58,10 +57,10 @@ final class LogState {
             return;
         }
         long last = compacted.index() + entries.size();
-        Invariant.check(
-                written.fromIndex() > compacted.index() && written.fromIndex() <= last + 1,
-                () -> "write from " + written.fromIndex() + " onto a log of " + compacted.index()
-                        + " to " + last);
+        if (written.fromIndex() <= compacted.index() || written.fromIndex() > last + 1) {
+            throw new LogGapException("write from " + written.fromIndex() + " onto a log of "
+                    + compacted.index() + " to " + last);
+        }
         for (long index = last; index >= written.fromIndex(); index--) {
             entries.removeLast();
         }

@@ -20,6 +20,7 @@ import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogContents;
+import io.biplane.kvserver.log.LogGapException;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.raft.ReplicaId;
@@ -205,12 +206,22 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                     stash.stash(message);
                     return Behaviors.same();
                 })
-                .onSignal(ChildFailed.class, Replica::onLogFailed)
+                .onSignal(ChildFailed.class, failed -> onRecoveryFailed(replicaContext, failed))
                 .build();
+    }
+
+    private static Behavior<Command> onRecoveryFailed(ReplicaContext context, ChildFailed log) {
+        LogGapException.in(log.getCause()).ifPresent(gap -> {
+            throw StartUp.lost(context, gap);
+        });
+        return onLogFailed(log);
     }
 
     /** Fails with the log's reason, so that whoever ends the node can tell it. */
     private static Behavior<Command> onLogFailed(ChildFailed log) {
+        LogGapException.in(log.getCause()).ifPresent(gap -> {
+            throw new InvariantViolation(gap);
+        });
         throw new DiskFailure("the log failed", log.getCause());
     }
 

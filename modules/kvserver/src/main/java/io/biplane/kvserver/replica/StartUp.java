@@ -97,7 +97,7 @@ record StartUp(
     }
 
     /** Only a disk that loses its syncs does that; the observer knows which ones do. */
-    private static DiskFailure lost(ReplicaContext context, String finding) {
+    static DiskFailure lost(ReplicaContext context, String finding) {
         context.observer().lacks(context.self(), finding);
         return new DiskFailure(finding + ": the disk has lost what it had synced");
     }
