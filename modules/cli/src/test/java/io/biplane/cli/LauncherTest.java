@@ -170,6 +170,16 @@ class LauncherTest {
                 .containsExactly("-Xmx3g");
     }
 
+    @ParameterizedTest
+    @CsvSource({"swarm, 4g, 4g", "run, 2500m, 2500m", "swarm, 2500m, 3g", "run, 512k, 2g"})
+    void when_theFirstSizeOfTheHeapIsAboveOurLargest_then_thatGrows(
+            String command, String first, String largest) throws Exception {
+        assertThat(launch(
+                        Map.of("JAVA_TOOL_OPTIONS", "-Xms" + first + " -Dx=y"), command, "x.yaml"))
+                .filteredOn(option -> option.startsWith("-Xm"))
+                .containsExactly("-Xmx" + largest);
+    }
+
     @Test
     void when_anEarlierVersionHasLeftItsJar_then_theNewestRuns() throws Exception {
         List<String> before = launch(Map.of(), "list");
