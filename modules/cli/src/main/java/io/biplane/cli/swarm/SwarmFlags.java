@@ -65,7 +65,7 @@ final class SwarmFlags {
             paramLabel = "MARK[:SEED]",
             description =
                     "Begin the search at a mark of the timeline: up to it every run is that of"
-                            + " one seed, 1 unless named.")
+                            + " one seed, 1 unless named. Of a run with --draws-of those follow: behind:731:5,402.")
     private Optional<String> from = Optional.empty();
 
     @Option(
@@ -207,12 +207,19 @@ final class SwarmFlags {
     /** The value for the scenario's key {@code from}. */
     Optional<String> from() {
         return from.map(text -> {
-            if (!text.matches("[A-Za-z0-9_-]+(:[0-9]+)?")) {
+            if (!text.matches("[A-Za-z0-9_-]+(:[0-9]+(:[0-9]+(,[0-9]+)*)?)?")) {
                 throw CommandFailure.usage(
                         "--from takes the name of a mark, or a name and a seed such as behind:17, not '"
                                 + text + "'");
             }
-            return text.contains(":") ? "{ mark: " + text.replace(":", ", seed: ") + " }" : text;
+            String[] parts = text.split(":", -1);
+            return parts.length == 1
+                    ? text
+                    : "{ mark: " + parts[0] + ", seed: " + parts[1]
+                            + (parts.length > 2
+                                    ? ", draws_of: [" + parts[2].replace(",", ", ") + "]"
+                                    : "")
+                            + " }";
         });
     }
 

@@ -228,7 +228,7 @@ final class SwarmDraw {
 
     /** Who draws what all seeds share, where they share anything. */
     private List<Long> shared() {
-        return fork.map(at -> List.of(at.seed())).orElse(seeds);
+        return fork.map(at -> Forks.drawsOf(variants.get(0), at)).orElse(seeds);
     }
 
     private boolean isBehindFork(Tree step) {

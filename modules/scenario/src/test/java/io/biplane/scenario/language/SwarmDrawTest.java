@@ -230,6 +230,35 @@ final class SwarmDrawTest {
     }
 
     @Test
+    void a_search_from_a_run_with_the_draws_of_others_has_its_past() throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { every: 200ms..500ms, between: [500ms, 1500ms], id: early, pause: n3, for: 100ms }
+                  - { at: 2s, mark: m }
+                  - { at: 1s, id: below, isolate: n1, for: 100ms..900ms }
+                """;
+        for (long seed = 1; seed <= 10; seed++) {
+            String from = "from: { mark: m, seed: 731, draws_of: [%d, 402] }".formatted(seed);
+            String original = ScenarioFile.parse("test.yaml", text, Overrides.NONE)
+                    .swarming(List.of(seed, 402L))
+                    .expanded(731);
+            String search = ScenarioFile.parse("test.yaml", text + from, Overrides.NONE)
+                    .swarming()
+                    .expanded(5);
+
+            assertThat(past(search)).isEqualTo(past(original));
+        }
+    }
+
+    private static List<String> past(String expanded) {
+        return expanded.lines()
+                .filter(line -> !line.matches("(from|  mark|  seed|  draws_of|seed):.*"))
+                .toList();
+    }
+
+    @Test
     void a_later_run_has_the_points_of_the_one_that_it_learns_from() throws Exception {
         int withPoints = 0;
         for (long seed = 1; seed <= 8; seed++) {

@@ -64,6 +64,15 @@ public final class Forks {
         return Optional.of(new Fork(at.get(), from.value(ScenarioKeys.FROM_SEED)));
     }
 
+    /** The seeds that have drawn the faults and conditions of the run that leads to the mark. */
+    public static List<Long> drawsOf(Tree file, Fork fork) {
+        return file.at(ScenarioKeys.FROM.name())
+                .flatMap(from -> from.at(ScenarioKeys.FROM_DRAWS_OF.name()))
+                .flatMap(
+                        seeds -> ScenarioKeys.FROM_DRAWS_OF.shape().read(seeds, new ReadContext(0)))
+                .orElse(List.of(fork.seed()));
+    }
+
     /** The name of a step that is a mark. */
     public static Optional<String> markOf(Tree step) {
         return step.at(VerbKeys.MARK.word())

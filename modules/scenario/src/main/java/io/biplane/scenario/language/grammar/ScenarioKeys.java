@@ -100,9 +100,14 @@ public final class ScenarioKeys {
             "mark", Names.NAME_TYPE, "Name of a mark of the timeline that has a time ('at').");
     public static final SchemaKey<Long> FROM_SEED =
             defaulted("seed", Quantities.SEED, "1", "Seed whose run leads there.");
+    public static final SchemaKey<List<Long>> FROM_DRAWS_OF = optional(
+            "draws_of",
+            ListShape.oneOrMore(Quantities.SEED),
+            "In a swarm: the --draws-of of that run, if it has any.");
     public static final SchemaKey<Fields> FROM = optional(
             "from",
-            SectionShape.withShorthand("from", "Where a search begins.", FROM_MARK, FROM_SEED),
+            SectionShape.withShorthand(
+                    "from", "Where a search begins.", FROM_MARK, FROM_SEED, FROM_DRAWS_OF),
             "Up to a mark the run is that of another seed; the run's own seed draws what comes "
                     + "then. So many seeds try many futures of one state.");
     public static final SchemaKey<Fields> BUDGET =

@@ -40,7 +40,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             counts.forEach((verb, count) -> {
                 if (count < faults) {
                     missed.add("faults: " + verb + " took effect " + count + " times, the floor is "
-                            + faults);
+                            + faults + (count == 0 ? ofMark(swarm) : ""));
                 }
             });
             for (Swarm.File file : swarm.files()) {
@@ -61,6 +61,17 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 }
             });
             return missed;
+        }
+
+        private static String ofMark(Swarm swarm) {
+            return swarm.files().stream()
+                    .flatMap(file -> file.header().first().environment().fork().stream())
+                    .findFirst()
+                    .map(fork ->
+                            "; a step that begins before the mark is left out of all runs if seed "
+                                    + fork.seed()
+                                    + " leaves it out: try another, as --from MARK:SEED")
+                    .orElse("");
         }
 
         /** What other files have reached does not make up for one that has tried nothing. */
