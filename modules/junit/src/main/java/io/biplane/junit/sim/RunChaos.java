@@ -7,8 +7,8 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.cluster.SimNode.Location;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.step.DisruptedNode;
 

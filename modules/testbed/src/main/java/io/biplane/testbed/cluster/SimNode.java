@@ -58,38 +58,6 @@ public final class SimNode {
     /** Goes with the disk. */
     private Location location = new Location(this);
 
-    /** Where a node is, also after it has moved: on the machine that has its disk. */
-    public static final class Location {
-        private SimNode machine;
-        private int drainCount;
-        /** A disk that is wiped comes to have another node. */
-        private final Set<NodeId> decommissioned = new TreeSet<>();
-
-        private Location(SimNode machine) {
-            this.machine = machine;
-        }
-
-        /** At this instant. */
-        public SimNode machine() {
-            return machine;
-        }
-
-        /** That node is no member of its cluster any more, whether its process runs or not. */
-        public void decommissioned(NodeId node) {
-            decommissioned.add(node);
-        }
-
-        /** How often one of its processes was asked to drain. */
-        public int drainCount() {
-            return drainCount;
-        }
-
-        /** Whether the node on that disk was not decommissioned. */
-        public boolean isMember() {
-            return machine.id().filter(decommissioned::contains).isEmpty();
-        }
-    }
-
     SimNode(SimCluster cluster, NodeConfig config, Host host, ClusterVersion binary) {
         this.sim = cluster.simulation();
         this.cluster = cluster;
@@ -124,6 +92,7 @@ public final class SimNode {
      */
     public void wipe() {
         host.wipeDisk();
+        location.wiped();
         id().ifPresent(wiped::add);
         forgetSelfEnd();
         cluster.joins(this);
@@ -146,7 +115,7 @@ public final class SimNode {
         cluster.joins(this);
         cluster.becomesSpare(other);
         location = other.location;
-        location.machine = this;
+        location.movedTo(this);
         other.location = new Location(other);
     }
 
@@ -332,7 +301,7 @@ public final class SimNode {
             sim.after(0, () -> listener.onEnd(new DrainOutcome.NotRunning(name())));
             return;
         }
-        location.drainCount++;
+        location.askedToDrain();
         cluster.observer().view(name()).reaches(DrainStage.ASKED);
         process.get().tell(new NodeCommand.Drain(options, new OutsideListener(listener)));
     }

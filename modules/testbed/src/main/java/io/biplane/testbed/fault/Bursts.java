@@ -13,6 +13,7 @@ final class Bursts {
     private final double badNanos;
     private final double goodNanos;
     private boolean isBad;
+    private boolean hasBeenBad;
     private boolean isOver;
 
     /**
@@ -35,6 +36,7 @@ final class Bursts {
         simulation.after(nanos, () -> {
             if (!isOver) {
                 isBad = !isBad;
+                hasBeenBad = true;
                 turnLater();
             }
         });
@@ -42,6 +44,10 @@ final class Bursts {
 
     boolean isBad() {
         return isBad;
+    }
+
+    boolean hasBeenBad() {
+        return hasBeenBad;
     }
 
     /** No more of them. */

@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** A fault that was begun: since when it is in force, and the handle that ends exactly it. */
 public final class Fault {
@@ -16,6 +17,8 @@ public final class Fault {
     private final List<Runnable> listeners = new ArrayList<>();
     /** Rules still in force; the fault is over when none is. */
     private int left;
+
+    private BooleanSupplier hasActed = () -> true;
 
     Fault(Simulation simulation, String name) {
         this.simulation = simulation;
@@ -49,6 +52,17 @@ public final class Fault {
     /** Whether any of it is still in force. */
     public boolean isInForce() {
         return left > 0;
+    }
+
+    /** It does nothing until something happens by chance. */
+    Fault actsOnlyIf(BooleanSupplier hasHappened) {
+        hasActed = hasHappened;
+        return this;
+    }
+
+    /** False while a fault that consists in bursts alone has had none. */
+    public boolean hasActed() {
+        return hasActed.getAsBoolean();
     }
 
     /** Lets it end at a virtual instant, unless it is ended before. */

@@ -220,6 +220,8 @@ public final class Faults {
                     .onEnd(() -> network().sendDelayedAgain(one, other)));
         }
         return begun("slow_network " + one + " | " + other, rules)
+                .actsOnlyIf(
+                        () -> rules.size() > 1 || bursts.map(Bursts::hasBeenBad).orElse(true))
                 .onEnd(() -> bursts.ifPresent(Bursts::end));
     }
 

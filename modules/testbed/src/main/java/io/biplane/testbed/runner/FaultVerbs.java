@@ -14,11 +14,13 @@ import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
-import io.biplane.testbed.runner.budget.BudgetGuard;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Faults of network, disk, CPU and clock: translates each verb into a fault, and leaves its end to
@@ -44,15 +47,12 @@ final class FaultVerbs {
     private final Function<RangeRef, Optional<PlacedRange>> ranges;
 
     private final World world;
-    private final BudgetGuard guard;
 
     FaultVerbs(
             Faults faults,
             LastingFaults lasting,
             Function<RangeRef, Optional<PlacedRange>> ranges,
-            World world,
-            BudgetGuard guard) {
-        this.guard = guard;
+            World world) {
         this.faults = faults;
         this.lasting = lasting;
         this.ranges = ranges;
@@ -90,13 +90,42 @@ final class FaultVerbs {
         return faults.of(firing.step().id());
     }
 
+    /**
+     * The sides of a fault of links, where {@code others} has the machines without a node too: one
+     * that gets a node while the fault lasts would bridge it.
+     */
+    private List<List<String>> withSpares(List<List<String>> sides, Firing firing) {
+        List<List<String>> all = new ArrayList<>(sides);
+        List<List<Target>> written = firing.step().verb().sides();
+        for (int side = 0; side < written.size(); side++) {
+            List<String> spares = written.get(side).stream()
+                    .flatMap(this::sparesAmong)
+                    .filter(spare -> all.stream().noneMatch(names -> names.contains(spare)))
+                    .toList();
+            all.set(side, Stream.concat(all.get(side).stream(), spares.stream()).toList());
+        }
+        return all;
+    }
+
+    private Stream<String> sparesAmong(Target target) {
+        if (!(target instanceof Target.Group group) || group.kind() != Target.GroupKind.OTHERS) {
+            return Stream.empty();
+        }
+        SimClusters clusters = world.clusters();
+        return (group.cluster().isEmpty()
+                        ? clusters.machines()
+                        : clusters.named(group.cluster()).machines())
+                .stream().filter(machine -> !clusters.nodes().contains(machine)).map(SimNode::name);
+    }
+
     void partition(NetworkFault.Partition verb, Firing firing) {
-        lasting.began(firing, of(firing).partition(firing.machines(world.loads())));
+        lasting.began(
+                firing, of(firing).partition(withSpares(firing.machines(world.loads()), firing)));
     }
 
     void oneWay(NetworkFault.OneWay verb, Firing firing) {
-        lasting.began(
-                firing, of(firing).oneWay(firing.sides().get(0), firing.sides().get(1)));
+        List<List<String>> sides = withSpares(firing.sides(), firing);
+        lasting.began(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
     }
 
     void isolate(NetworkFault.Isolate verb, Firing firing) {
@@ -104,24 +133,29 @@ final class FaultVerbs {
     }
 
     void slowNetwork(NetworkFault.SlowNetwork slow, Firing firing) {
-        List<List<String>> sides = firing.sides();
-        lasting.began(
-                firing,
-                of(firing)
-                        .slowNetwork(
-                                sides.get(0),
-                                sides.get(1),
-                                new Impairment(
-                                        slow.extra(),
-                                        slow.lossFraction(),
-                                        slow.burstNanos(),
-                                        slow.bytesPerSecond())));
+        List<List<String>> sides = withSpares(firing.sides(), firing);
+        Fault fault = of(firing)
+                .slowNetwork(
+                        sides.get(0),
+                        sides.get(1),
+                        new Impairment(
+                                slow.extra(),
+                                slow.lossFraction(),
+                                slow.burstNanos(),
+                                slow.bytesPerSecond()));
+        lasting.atItsEnd(firing, () -> {
+            if (!fault.hasActed()) {
+                firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        "no burst came: give it more time, more 'loss' or a shorter 'burst'");
+            }
+        });
+        lasting.began(firing, fault);
     }
 
     void holdPackets(NetworkFault.HoldPackets verb, Firing firing) {
-        lasting.began(
-                firing,
-                of(firing).holdPackets(firing.sides().get(0), firing.sides().get(1)));
+        List<List<String>> sides = withSpares(firing.sides(), firing);
+        lasting.began(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
     }
 
     void dropConnections(NetworkFault.DropConnections verb, Firing firing) {
@@ -254,7 +288,9 @@ final class FaultVerbs {
         List<String> spared = firing.nodes().stream()
                 .filter(node -> !of(firing).damageDisk(node, where, damage))
                 .toList();
-        firing.nodes().stream().filter(node -> !spared.contains(node)).forEach(guard::damaged);
+        firing.nodes().stream()
+                .filter(node -> !spared.contains(node))
+                .forEach(node -> world.clusters().node(node).location().damaged());
         if (!spared.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,

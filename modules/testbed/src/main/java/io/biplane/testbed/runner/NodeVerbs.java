@@ -7,9 +7,9 @@ import io.biplane.node.drain.DrainOutcome;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.cluster.SimNode.Location;
 import io.biplane.testbed.hostile.Intruder;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
@@ -478,6 +478,8 @@ final class NodeVerbs {
                             .orElse(node.name() + " was not refused with " + node.binary()));
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
+        } else if (refused.isPresent() && node.location().isDamaged()) {
+            progress.note(node.name() + " stays down with its damaged disk: " + refused.get());
         } else if (refused.isPresent()) {
             progress.check(
                     Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());

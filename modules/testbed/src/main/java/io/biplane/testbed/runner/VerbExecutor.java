@@ -150,10 +150,7 @@ final class VerbExecutor {
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(
-                nodes,
-                admin,
-                new FaultVerbs(faults, lasting, targets::range, world, guard),
-                lasting);
+                nodes, admin, new FaultVerbs(faults, lasting, targets::range, world), lasting);
     }
 
     private Set<String> underFaults() {

@@ -11,6 +11,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.driven.DrivenRun;
 import io.biplane.testbed.runner.driven.Driver;
@@ -92,5 +93,35 @@ final class RecoveryTest {
     void when_answersAreOnTheirWay_then_theHistoryHasThem() throws Exception {
         assertThat(secondsAfterHorizon(CUT_OFF, 1)).isLessThan(20.0);
         assertThat(secondsAfterHorizon(CUT_OFF, 3)).isLessThan(20.0);
+    }
+
+    /** Was told as one that has happened. */
+    @Test
+    void when_aStepIsExcused_then_itIsToldAsWhatItCameTo() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", """
+                scenario: a fault outlasts the run
+                horizon: 200ms
+                strict: true
+                clusters: { e: { nodes: 3, storage: heap } }
+                timeline: [{ at: 100ms, id: start, restart: n1 }]
+                """, Overrides.NONE);
+        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "test", List.of());
+
+        VariantResult result = new BiplaneEngine()
+                .drive(
+                        RunRequest.measuring(header, () -> false),
+                        header.first(),
+                        run -> {
+                            run.excuse("start", StepOutcome.Ending.CUT_OFF);
+                            Driver.TO_HORIZON.drive(run);
+                        },
+                        new RunObserver() {});
+
+        assertThat(result.findings().steps()).singleElement().satisfies(step -> {
+            assertThat(step.ending()).isEqualTo(StepOutcome.Ending.CUT_OFF);
+            assertThat(step.isMistake()).isFalse();
+        });
+        assertThat(result.findings().checks())
+                .noneMatch(check -> check.outcome() == Outcome.BROKEN);
     }
 }

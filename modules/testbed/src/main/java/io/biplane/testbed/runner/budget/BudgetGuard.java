@@ -40,11 +40,6 @@ public final class BudgetGuard {
     private final UnaryOperator<String> rangeNames;
     private final Supplier<List<String>> awaited;
     private final Predicate<String> isCollecting;
-    /**
-     * Nodes of which a record was damaged. They run until they read it, and their copies are lost
-     * all the same.
-     */
-    private final Set<String> damaged = new TreeSet<>();
 
     /**
      * Over all clusters of a simulation, each of which has the whole budget.
@@ -93,7 +88,7 @@ public final class BudgetGuard {
     private Optional<String> objection(
             TimelineStep step, List<List<String>> sides, long atNanos, SimCluster cluster) {
         Verb verb = step.verb();
-        boolean isDiskSafe = !budget.isRecoverable() || !isForGood(verb);
+        boolean isDiskSafe = !budget.isRecoverable() || !isForGood(verb, sides);
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
@@ -118,9 +113,19 @@ public final class BudgetGuard {
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
     }
 
-    /** Who moves to a machine that loses its syncs is no better off than who is there already. */
-    private boolean isForGood(Verb verb) {
+    /**
+     * Who moves to a machine that loses its syncs is no better off than who is there already. What
+     * such a machine has acknowledged goes with its power.
+     */
+    private boolean isForGood(Verb verb, List<List<String>> sides) {
+        boolean switchesOff =
+                verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode;
         return FaultBudget.isForGood(verb)
+                || switchesOff
+                        && sides.get(0).stream()
+                                .map(clusters::node)
+                                .anyMatch(node ->
+                                        node.losesSyncs() || node.host().disk().hasLostSyncs())
                 || verb instanceof ProcessVerb.MoveNode move
                         && clusters.node(move.to().toString()).losesSyncs();
     }
@@ -129,10 +134,7 @@ public final class BudgetGuard {
     private List<String> doomed(SimCluster cluster) {
         List<String> inTurn = awaited.get();
         return Availability.members(cluster).stream()
-                .filter(node -> inTurn.contains(node.name())
-                        || node.id()
-                                .filter(id -> damaged.contains(cluster.fullName(id.toString())))
-                                .isPresent())
+                .filter(node -> inTurn.contains(node.name()) || node.location().isDamaged())
                 .map(SimNode::name)
                 .toList();
     }
@@ -286,21 +288,14 @@ public final class BudgetGuard {
     /** A node whose machine another one has taken lost its disk. */
     private boolean isGood(ReplicaDescriptor replica, Set<String> without, SimCluster cluster) {
         return cluster.nodeOf(replica.node())
-                        .filter(node -> !without.contains(node.name()))
+                        .filter(node -> !without.contains(node.name())
+                                && !node.location().isDamaged())
                         .isPresent()
-                && !cluster.invariants().isDiskDistrusted(replica.node())
-                && !damaged.contains(cluster.fullName(replica.node().toString()));
+                && !cluster.invariants().isDiskDistrusted(replica.node());
     }
 
     /** A step begins, at an instant since the run's zero. */
     public void begins(TimelineStep step, List<List<String>> sides, long atNanos) {
         sides.forEach(side -> side.forEach(name -> clocks.begins(name, step, atNanos)));
-    }
-
-    /** A record on a machine was damaged. */
-    public void damaged(String machine) {
-        clusters.node(machine)
-                .id()
-                .ifPresent(id -> damaged.add(clusters.of(machine).fullName(id.toString())));
     }
 }

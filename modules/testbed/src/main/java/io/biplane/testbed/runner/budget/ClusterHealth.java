@@ -14,6 +14,7 @@ import io.biplane.testbed.measure.Samples;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -94,7 +95,13 @@ public final class ClusterHealth {
                     range -> cluster.nodes().stream()
                             .filter(SimNode::isReady)
                             .noneMatch(node -> cluster.serves(range.id(), node.name())));
-            add(amiss, "under-replicated", cluster, range -> isShort(range, cluster, unavailable));
+            lackOf("under-replicated", cluster, range -> isShort(range, cluster, unavailable))
+                    .ifPresent(
+                            lack -> amiss.add(
+                                    new Lack(
+                                            lack.kind(),
+                                            lack.words()
+                                                    + " (a node that is gone is replaced after server.time_until_store_dead)")));
             add(
                     amiss,
                     "amid a change of replicas",
@@ -107,17 +114,24 @@ public final class ClusterHealth {
 
     private void add(
             List<Lack> amiss, String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
+        lackOf(lack, cluster, lacks).ifPresent(amiss::add);
+    }
+
+    private Optional<Lack> lackOf(
+            String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
         List<String> names = cluster.ranges().stream()
                 .filter(lacks)
                 .map(range -> rangeNames.apply(cluster.fullName(range.id().toString())))
                 .toList();
-        if (!names.isEmpty()) {
-            amiss.add(new Lack(
-                    lack,
-                    lack + ": "
-                            + String.join(", ", names.subList(0, Math.min(3, names.size())))
-                            + (names.size() > 3 ? " and " + (names.size() - 3) + " more" : "")));
-        }
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Lack(
+                        lack,
+                        lack + ": "
+                                + String.join(", ", names.subList(0, Math.min(3, names.size())))
+                                + (names.size() > 3
+                                        ? " and " + (names.size() - 3) + " more"
+                                        : "")));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.biplane.testbed.runner.step;
 
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.function.BooleanSupplier;
 

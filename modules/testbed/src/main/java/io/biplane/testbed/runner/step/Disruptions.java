@@ -2,8 +2,8 @@ package io.biplane.testbed.runner.step;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.biplane.testbed.runner.step;
 
 import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.cluster.SimNode.Location;
 
 import java.util.List;
 import java.util.Set;

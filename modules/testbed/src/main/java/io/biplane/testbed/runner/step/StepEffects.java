@@ -71,7 +71,7 @@ public final class StepEffects {
         if (verb instanceof ProcessVerb.Drain drain && !drain.shutdown() && node.isDrained()) {
             return Optional.of(node.name() + " is drained already");
         }
-        if (verb instanceof MachineFault.LoseCores && node.host().cpu().workingCores() == 1) {
+        if (verb instanceof MachineFault.LoseCores && node.host().cpu().cores() == 1) {
             return Optional.of(node.name() + " has one core, which stays");
         }
         if (verb instanceof ProcessVerb.AddNode) {
