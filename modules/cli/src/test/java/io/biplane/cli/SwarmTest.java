@@ -802,4 +802,35 @@ class SwarmTest {
         assertThat(session.out() + session.err())
                 .contains("kill took effect 2 times, the floor is 3");
     }
+
+    @Test
+    void a_step_that_fires_in_one_variant_does_not_count_for_another() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: one variant is never tried
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s } }
+                horizon: 1s
+                timeline: [{ when: "event(plan.cold)", id: still, pause: n3, for: 100ms }]
+                compare: { timeline.still.when: ["event(kv.proxy)", "event(plan.cold)"] }
+                """);
+        Session gate = session("a");
+        assertThat(run(gate, "--seeds", "1", "--floor=faults=1")).isEqualTo(3);
+        assertThat(gate.out())
+                .contains("step still with when=event(kv.proxy) fired with no seed")
+                .doesNotContain("event(plan.cold) fired");
+    }
+
+    @Test
+    void what_happens_while_a_killed_node_is_down_happens_during_its_kill() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: killed for good
+                clusters: { e: { nodes: 3, version: "25.2", storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                horizon: 10s
+                timeline: [{ at: 1s, kill: leaseholder(main.kv) }]
+                """);
+        assertThat(run(session("a"), "--seeds", "1")).isEqualTo(0);
+        assertThat(files("a").get("summary.json"))
+                .containsIgnoringWhitespaces("\"lease.acquired\": {\"during\": {\"kill\": 1}");
+    }
 }

@@ -28,6 +28,8 @@ public final class Annotations {
             .thenComparingInt(found -> -found.details().size());
 
     private final Map<Broken, List<String>> all = new LinkedHashMap<>();
+    /** How many runs had each bound: a variant may lack it, and a seed leave it out. */
+    private final Map<Broken, Integer> judged = new LinkedHashMap<>();
 
     /** What an expectation is; the gravest first. */
     private enum Kind {
@@ -53,7 +55,7 @@ public final class Annotations {
     /**
      * How it was broken.
      *
-     * @param runs how many there were
+     * @param runs how many there were; of a bound, how many had it
      */
     private record Found(Broken broken, List<String> details, int runs) {
         Annotation alone() {
@@ -157,7 +159,10 @@ public final class Annotations {
 
     private List<Found> found(int runs) {
         return all.entrySet().stream()
-                .map(entry -> new Found(entry.getKey(), entry.getValue(), runs))
+                .map(entry -> new Found(
+                        entry.getKey(),
+                        entry.getValue(),
+                        judged.getOrDefault(entry.getKey(), runs)))
                 .toList();
     }
 
@@ -170,17 +175,23 @@ public final class Annotations {
                         new Broken(Kind.of(check), check.position(), check.name()), check.detail());
             }
         }
+        thresholds.stream()
+                .map(Annotations::boundOf)
+                .distinct()
+                .forEach(bound -> judged.merge(bound, 1, Integer::sum));
         for (ThresholdResult threshold : thresholds) {
             if (threshold.outcome() == Outcome.BROKEN) {
-                own.putIfAbsent(
-                        new Broken(
-                                Kind.THRESHOLD,
-                                threshold.threshold().position(),
-                                threshold.threshold().text()),
-                        threshold.measured());
+                own.putIfAbsent(boundOf(threshold), threshold.measured());
             }
         }
         own.forEach((broken, detail) -> add(broken, which + detail));
+    }
+
+    private static Broken boundOf(ThresholdResult result) {
+        return new Broken(
+                Kind.THRESHOLD,
+                result.threshold().position(),
+                result.threshold().text());
     }
 
     private void add(Broken broken, String detail) {

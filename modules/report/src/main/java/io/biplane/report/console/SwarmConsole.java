@@ -107,7 +107,9 @@ public final class SwarmConsole {
                         .collect(Collectors.joining("  ")));
         if (!swarm.sometimes().isEmpty()) {
             block("SOMETIMES");
-            swarm.sometimes().forEach(some -> share(some.what(), some.share()));
+            swarm.sometimes()
+                    .forEach(
+                            some -> share(swarm.prefixOf(some.file()) + some.what(), some.share()));
         }
         block("REACHED");
         ChangeCoverage changes = swarm.changes();
@@ -153,13 +155,18 @@ public final class SwarmConsole {
 
     private void failure(Swarm swarm, FailureClass failure, List<SwarmRun> runs) {
         line("    " + options.style().bad(options.style().plain(failure.toString())));
+        swarm.byFile(runs).forEach(own -> ofOneFile(swarm, own));
+    }
+
+    private void ofOneFile(Swarm swarm, List<SwarmRun> runs) {
+        SwarmRun first = runs.get(0);
         String seeds = runs.stream()
                 .limit(SEEDS_NAMED_MAX)
                 .map(run -> String.valueOf(run.seed()))
                 .collect(Collectors.joining(", "));
-        line("        " + runs.size() + (runs.size() == 1 ? " run, seed " : " runs, seeds ") + seeds
+        line("        " + options.style().plain(swarm.prefixOf(swarm.file(first))) + runs.size()
+                + (runs.size() == 1 ? " run, seed " : " runs, seeds ") + seeds
                 + (runs.size() > SEEDS_NAMED_MAX ? ", …" : ""));
-        SwarmRun first = runs.get(0);
         line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
     }
 

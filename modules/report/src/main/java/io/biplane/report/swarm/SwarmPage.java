@@ -77,22 +77,26 @@ final class SwarmPage {
         html.append("<h2>What was broken</h2>\n<div class=\"wide\"><table><tr><th>what</th>");
         html.append(
                 "<th class=\"n\">runs</th><th>seeds</th><th>to see the first in full</th></tr>\n");
-        failures.forEach((failure, runs) -> {
-            html.append("<tr><td class=\"broken\">").append(Svg.escape(failure.toString()));
-            html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
-            html.append(runs.stream()
-                    .limit(SEEDS_NAMED_MAX)
-                    .map(run -> linked(run) + mark(run))
-                    .collect(Collectors.joining(", ")));
-            html.append(runs.size() > SEEDS_NAMED_MAX ? ", …" : "").append("</td><td>");
-            command(runs.get(0));
-            html.append("</td></tr>\n");
-        });
+        failures.forEach(
+                (failure, runs) -> swarm.byFile(runs).forEach(own -> failure(failure, own)));
         html.append(
                 "</table></div>\n<p>Each was run again in a process of its own, whose report its seed leads to. ");
         html.append("* it took another course there: a fault of the simulator. ");
         html.append("? it was not run again.</p>\n");
         failures.forEach((failure, runs) -> shared("those that broke " + failure, runs));
+    }
+
+    private void failure(FailureClass failure, List<SwarmRun> runs) {
+        html.append("<tr><td class=\"broken\">")
+                .append(Svg.escape(swarm.prefixOf(swarm.file(runs.get(0))) + failure));
+        html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
+        html.append(runs.stream()
+                .limit(SEEDS_NAMED_MAX)
+                .map(run -> linked(run) + mark(run))
+                .collect(Collectors.joining(", ")));
+        html.append(runs.size() > SEEDS_NAMED_MAX ? ", …" : "").append("</td><td>");
+        command(runs.get(0));
+        html.append("</td></tr>\n");
     }
 
     private String linked(SwarmRun run) {

@@ -56,7 +56,7 @@ class AnnotationsTest {
                         "Safety: two leaders: broken with 1 of 5 runs",
                         "often: broken with 2 of 5 runs",
                         "rare: broken with 1 of 5 runs",
-                        "kv.errors = 0: broken with 4 of 5 runs");
+                        "kv.errors = 0: broken with 4 of 4 runs");
     }
 
     /** Nine things that did not happen with most seeds must not hide one write that is lost. */

@@ -203,7 +203,10 @@ final class VariantOutcome {
                         seen.lanes(),
                         recorder.series(),
                         recorder.uses(endNanos),
-                        recorder.changesSeen(findings.effective(faults), endNanos),
+                        recorder.changesSeen(
+                                new Disturbances(scenario, faults)
+                                        .whileDown(findings.effective(faults)),
+                                endNanos),
                         buggified(simulation)),
                 seen.explainer()
                         .map(explainer -> details(seen.messages(), explainer, phases))

@@ -11,6 +11,7 @@ import io.biplane.testbed.result.FaultWindow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Tells for how long the steps of a run have tried its clusters. */
@@ -49,25 +50,54 @@ public final class Disturbances {
      * quiet window has.
      */
     FaultWindow whole(FaultWindow window) {
-        TimelineStep step = steps.get(window.step());
-        if (step == null || step.verb().effect() != VerbFacts.Effect.ENDS || window.lasting()) {
+        if (!isMomentOfAnEnd(window)) {
             return window;
         }
+        TimelineStep step = steps.get(window.step());
         return windows.subList(windows.indexOf(window) + 1, windows.size()).stream()
                 .filter(later -> startsAgain(later, step, window))
                 .findFirst()
                 .filter(start -> quiet.stream()
                         .map(FaultBudget.Quiet::fromNanos)
                         .noneMatch(at -> window.fromNanos() < at && at <= start.fromNanos()))
-                .map(start -> new FaultWindow(
-                        window.step(),
-                        window.action(),
-                        window.label(),
-                        window.sides(),
-                        true,
-                        window.fromNanos(),
-                        start.untilNanos()))
+                .map(start -> lastingUntil(window, start.untilNanos()))
                 .orElse(window);
+    }
+
+    /**
+     * Some of the windows, where a kill without {@code for} lasts as long as its node is down:
+     * until a step or a quiet window starts it, else to the end.
+     */
+    public List<FaultWindow> whileDown(List<FaultWindow> some) {
+        return some.stream().map(this::whole).map(this::untilQuiet).toList();
+    }
+
+    private FaultWindow untilQuiet(FaultWindow window) {
+        if (!isMomentOfAnEnd(window)) {
+            return window;
+        }
+        return lastingUntil(
+                window,
+                quiet.stream()
+                        .mapToLong(FaultBudget.Quiet::fromNanos)
+                        .filter(at -> at > window.fromNanos())
+                        .min());
+    }
+
+    private boolean isMomentOfAnEnd(FaultWindow window) {
+        TimelineStep step = steps.get(window.step());
+        return step != null && step.verb().effect() == VerbFacts.Effect.ENDS && !window.lasting();
+    }
+
+    private static FaultWindow lastingUntil(FaultWindow window, OptionalLong untilNanos) {
+        return new FaultWindow(
+                window.step(),
+                window.action(),
+                window.label(),
+                window.sides(),
+                true,
+                window.fromNanos(),
+                untilNanos);
     }
 
     private boolean startsAgain(FaultWindow later, TimelineStep kill, FaultWindow killed) {

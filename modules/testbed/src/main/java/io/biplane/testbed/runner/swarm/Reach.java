@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param unseen of those kinds, the ones that a variant did not see, by its label
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
- * @param fired of each step that the run had, by the id that the file gives it, whether it came to
- *     fire; with {@code safety_only} of those that try the cluster
+ * @param fired of each step that the run had, by the id that the file gives it and its variant,
+ *     whether it came to fire; with {@code safety_only} of those that try the cluster
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -155,10 +155,12 @@ public record Reach(
                     .map(FaultWindow::step)
                     .collect(Collectors.toCollection(TreeSet::new));
             Scenario scenario = scenarioOf(variant, result);
+            String label = variant.variant().label();
+            String with = label.isEmpty() ? "" : " with " + label;
             scenario.timeline().stream()
                     .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
                     .forEach(step -> fired.merge(
-                            step.group(), begun.contains(step.id()), Boolean::logicalOr));
+                            step.group() + with, begun.contains(step.id()), Boolean::logicalOr));
         }
         return fired;
     }

@@ -241,6 +241,21 @@ public record Swarm(
         return classes;
     }
 
+    /** Some of the runs, file by file. */
+    public List<List<SwarmRun>> byFile(List<SwarmRun> some) {
+        return files.stream()
+                .map(file -> some.stream()
+                        .filter(run -> run.file().equals(file.path()))
+                        .toList())
+                .filter(own -> !own.isEmpty())
+                .toList();
+    }
+
+    /** What stands before something of one file: its name and a colon, if there are several. */
+    public String prefixOf(File file) {
+        return files.size() == 1 ? "" : nameOf(file) + ": ";
+    }
+
     /**
      * What each file's {@code sometimes} came to over all its seeds. As in a single run, each
      * variant that it is about has to see it itself.
