@@ -18,7 +18,9 @@ class PartitionTest {
             sql.execute("INSERT INTO orders VALUES (1)");
             cut.heal();
             clock.run("10s");
-            assertEquals(1, sql.query("SELECT * FROM orders").size());
+            chaos.kill("n1"); // no majority without n3 now
+            sql.execute("INSERT INTO orders VALUES (2)");
+            assertEquals(2, sql.query("SELECT * FROM orders").size());
         }
     }
 }

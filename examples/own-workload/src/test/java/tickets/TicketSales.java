@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 
 /** Customers who all want the best ticket that is left. */
 class TicketSales implements Workload {
-    private static final int TICKETS = 60;
+    private static final int TICKETS = 300;
 
     @Override
     public List<String> schema() {

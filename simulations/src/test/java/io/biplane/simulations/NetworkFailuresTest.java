@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
+import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Expect;
@@ -42,11 +43,16 @@ class NetworkFailuresTest {
                 .within("20s");
     }
 
+    /** With three replicas a gateway may reach none that reaches the leaseholder. */
     @BiplaneTest(seeds = 2)
     @Nodes(5)
+    @Scenario(set = "clusters.*.replication=5")
     void five_nodes_in_a_ring_serve(Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Fault ring = chaos.inject("partition_ring: all_nodes");
-        clock.run("10s");
+        clock.run("14s");
+        assertThat(load.errors()).isZero();
+        // Who still waits is no error yet.
+        assertThat(load.slowest()).isLessThan(Duration.ofSeconds(10));
         Expect.sometimes(cluster.count("kv.proxy") > 0, "a request went by way of a third node");
         ring.heal();
         Duration healed = clock.now();

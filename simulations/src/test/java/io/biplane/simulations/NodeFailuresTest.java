@@ -101,9 +101,12 @@ class NodeFailuresTest {
             assertThat(cluster.node("n3").isRunning()).isFalse();
             death.heal();
             clock.run("3s");
+            assertThat(cluster.node("n1").isLive()).isTrue();
+            assertThat(cluster.node("n2").isLive()).isTrue();
         }
+        // Once its lease may have to run out.
+        assertThat(load.unavailable()).isLessThan(Duration.ofSeconds(9));
         clock.await(() -> cluster.node("n3").isLive()).within("20s");
-        assertThat(load.acknowledged()).isPositive();
     }
 
     @BiplaneTest(seeds = 2)

@@ -29,11 +29,8 @@ class ScenarioFilesTest {
     @Scenario("any-faults.yaml")
     void clients_are_served_after_any_fault(Load load, SimClock clock) {
         clock.run("20s");
-        assertThat(load.acknowledged()).isPositive();
-        // Not always: who waits for a machine that has lost its power waits until he gives up.
-        Expect.sometimes(
-                load.unavailable().toMillis() > 500
-                        && load.since(Duration.ofSeconds(12)).acknowledged() > 0,
-                "clients felt a fault, and were served in the calm after it");
+        Expect.sometimes(load.unavailable().toMillis() > 500, "clients felt a fault");
+        // Who waits for a machine that has lost its power waits until he gives up.
+        clock.await(() -> load.since(Duration.ofSeconds(12)).acknowledged() > 0).within("20s");
     }
 }

@@ -20,6 +20,7 @@ class SwitchFailureTest {
         chaos.partition("leader(main.kv)", "follower(main.kv)");
         clock.run("30s");
         Expect.sometimes(cluster.count("kv.proxy") > 0, "a request went by way of the third");
+        assertThat(cluster.count("raft.leader")).as("elections").isZero();
         assertThat(load.since(before).unavailable()).isLessThan(Duration.ofSeconds(12));
         Load later = load.since(before.plusSeconds(15));
         assertThat(later.errors()).isZero();
