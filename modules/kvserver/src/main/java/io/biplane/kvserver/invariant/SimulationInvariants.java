@@ -159,6 +159,11 @@ public final class SimulationInvariants implements ReplicaObserver {
         return checkCount;
     }
 
+    /** Whether a replica has called durable all that its range has committed so far. */
+    public boolean holdsAllCommitted(RangeId range, long replicaId) {
+        return watch(range).raft.holdsAllCommitted(new ReplicaId(replicaId));
+    }
+
     /** Highest index of an acknowledged write of a range, 0 if there was none. */
     public long acknowledgedIndex(RangeId range) {
         return watch(range).acknowledgedIndex;

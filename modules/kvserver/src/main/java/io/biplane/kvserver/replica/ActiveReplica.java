@@ -398,9 +398,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         Trigger trigger = applied.command().orElseThrow().trigger();
         boolean isNews = applied.entry().index() > appliedBefore;
         if (trigger instanceof Trigger.NewLease change) {
-            if (applied.entry().index() <= inheritedIndex) {
-                leasing.giveUp(change.lease().sequence());
-            }
+            leasing.meets(change.lease(), applied.entry().index() <= inheritedIndex);
             onLease(change.lease(), isNews);
         } else if (trigger instanceof Trigger.NewDescriptor change) {
             onDescriptor(change.descriptor(), isNews);

@@ -30,6 +30,11 @@ final class Leasing {
     /** See {@link StartUp#loggedLeaseSequence}. */
     private final long loggedSequence;
     /**
+     * A lease that began before this may have been served under by a former life, though a disk
+     * that loses its syncs says nothing of it; zero if there was no such life.
+     */
+    private final Timestamp restartedAt;
+    /**
      * Leases of this node up to this sequence are given up; 0 if none is. Never falls. Not durable:
      * a new process gives up all that it finds.
      */
@@ -52,6 +57,10 @@ final class Leasing {
         this.group = group;
         this.support = startUp.support();
         this.loggedSequence = startUp.loggedLeaseSequence();
+        this.restartedAt = context.node().ids().incarnation() > 1
+                        && startUp.start().machine().isPresent()
+                ? context.node().views().clock().peek()
+                : Timestamp.ZERO;
         boolean keeps =
                 context.node().settings().plantedBug() == PlantedKvBug.KEEP_LEASE_OVER_RESTART;
         this.givenUpSequence = keeps ? 0 : givenUpSequence;
@@ -284,7 +293,7 @@ final class Leasing {
     }
 
     /** A lease of a former life of this process: what was read under it is not known any more. */
-    void giveUp(long sequence) {
+    private void giveUp(long sequence) {
         if (context.node().settings().plantedBug() != PlantedKvBug.KEEP_LEASE_OVER_RESTART) {
             givenUpSequence = Math.max(givenUpSequence, sequence);
         }
@@ -292,9 +301,18 @@ final class Leasing {
 
     /** A snapshot was applied, and may have jumped over a lease of a former life. */
     void onSnapshot() {
-        lease().map(Lease::sequence)
-                .filter(sequence -> sequence <= loggedSequence)
-                .ifPresent(this::giveUp);
+        lease().ifPresent(lease -> meets(lease, lease.sequence() <= loggedSequence));
+    }
+
+    /**
+     * A lease comes into force here.
+     *
+     * @param isInherited whether the disk says that a former life may have had it
+     */
+    void meets(Lease lease, boolean isInherited) {
+        if (isInherited || isMine(lease) && lease.start().compareTo(restartedAt) < 0) {
+            giveUp(lease.sequence());
+        }
     }
 
     /** The hand-over came to nothing; the lease stays given up, a new one must be taken. */

@@ -81,6 +81,11 @@ public final class GroupInvariants {
         return group.committed.lastIndex();
     }
 
+    /** Whether {@code replica} has called durable all that a leader has committed so far. */
+    public boolean holdsAllCommitted(ReplicaId replica) {
+        return group.replica(replica).holdsDurably(committedIndex(), group.committed.lastTerm());
+    }
+
     /** Feeds the checks and then the model. */
     private final class Mirror implements RaftObserver {
         private final ReplicaModel replica;

@@ -51,17 +51,28 @@ final class ClusterObserver {
      */
     record SelfEnd(String reason, long atNanos, boolean isOverDisk) {}
 
+    /**
+     * Why a process would not start, or go on.
+     *
+     * @param isOverDamage whether it has found a damaged record
+     */
+    record Refusal(String reason, boolean isOverDamage) {}
+
     /** What is known of one node's present process. */
     static final class NodeView {
         boolean isReady;
         DrainStage drain = DrainStage.NONE;
-        String refusal = "";
+        Optional<Refusal> refusal = Optional.empty();
         /** Present when the last process ended itself, and the next one may fare better. */
         Optional<SelfEnd> selfEnd = Optional.empty();
 
         int sessions;
         /** The virtual clusters whose servers take connections. */
         final Set<String> served = new TreeSet<>();
+
+        void refuses(String reason) {
+            refusal = Optional.of(new Refusal(reason, false));
+        }
 
         /** A drain never goes back. */
         void reaches(DrainStage stage) {
@@ -98,7 +109,7 @@ final class ClusterObserver {
             return; // a client's machine
         }
         if (change instanceof KvServerChange.ClusterRefused refused) {
-            view.refusal = refused.reason();
+            view.refuses(refused.reason());
         } else if (change instanceof KvServerChange ranges) {
             id(host).ifPresent(node -> onRangeChange(node, ranges));
         } else if (change instanceof SqlServerChange server) {
@@ -181,7 +192,7 @@ final class ClusterObserver {
     private void onNodeChange(NodeView view, long atNanos, NodeChange change) {
         if (change instanceof NodeChange.NodeBooted) {
             view.isReady = true;
-            view.refusal = "";
+            view.refusal = Optional.empty();
         } else if (change instanceof NodeChange.EndedOverClock ended) {
             endedItself(view, new SelfEnd(ended.reason(), atNanos, false));
         } else if (change instanceof NodeChange.NodeDrainEntered) {
@@ -189,13 +200,13 @@ final class ClusterObserver {
         } else if (change instanceof NodeChange.DrainDone) {
             view.reaches(DrainStage.DONE);
         } else if (change instanceof NodeChange.BinaryRefused refused) {
-            view.refusal = refused.reason();
+            view.refuses(refused.reason());
         } else if (change instanceof NodeChange.EndedOverDisk ended && ended.isPassing()) {
             endedItself(view, new SelfEnd(ended.reason(), atNanos, true));
         } else if (change instanceof NodeChange.EndedOverDisk ended) {
-            view.refusal = ended.reason();
+            view.refusal = Optional.of(new Refusal(ended.reason(), true));
         } else if (change instanceof NodeChange.DiskRefused refused) {
-            view.refusal = refused.reason();
+            view.refuses(refused.reason());
         }
     }
 
@@ -203,7 +214,7 @@ final class ClusterObserver {
     private static void endedItself(NodeView view, SelfEnd end) {
         view.selfEnd = Optional.of(end);
         if (!view.isReady) {
-            view.refusal = end.reason();
+            view.refuses(end.reason());
         }
     }
 

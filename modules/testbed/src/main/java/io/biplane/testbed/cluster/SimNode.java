@@ -21,6 +21,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.ClusterObserver.DrainStage;
+import io.biplane.testbed.cluster.ClusterObserver.Refusal;
 import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
 
 import java.util.ArrayList;
@@ -179,8 +180,17 @@ public final class SimNode {
      * virtual cluster that refuses.
      */
     public Optional<String> refusal() {
-        String reason = cluster.observer().view(name()).refusal;
-        return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
+        return cluster.observer().view(name()).refusal.map(Refusal::reason);
+    }
+
+    /** Whether its {@link #refusal} is over a record that a fault has damaged. */
+    public boolean hasMetDamage() {
+        return location.isDamaged()
+                && cluster.observer()
+                        .view(name())
+                        .refusal
+                        .filter(Refusal::isOverDamage)
+                        .isPresent();
     }
 
     /**
@@ -217,7 +227,7 @@ public final class SimNode {
      */
     public void boot(ClusterVersion withBinary) {
         binary = withBinary;
-        cluster.observer().view(name()).refusal = "";
+        cluster.observer().view(name()).refusal = Optional.empty();
         forgetSelfEnd();
         process = Optional.of(cluster.bootProcess(this));
         toldOfStart.forEach(Runnable::run);
@@ -278,7 +288,11 @@ public final class SimNode {
     }
 
     private void forgetSelfEnd() {
-        cluster.observer().view(name()).selfEnd = Optional.empty();
+        ClusterObserver.NodeView view = cluster.observer().view(name());
+        if (view.selfEnd.isPresent()) {
+            view.refusal = Optional.empty(); // it was that end, amid a start
+        }
+        view.selfEnd = Optional.empty();
     }
 
     /** Kills the process if one runs, and boots it with the given binary. */

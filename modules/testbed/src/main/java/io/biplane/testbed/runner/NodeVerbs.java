@@ -478,7 +478,7 @@ final class NodeVerbs {
                             .orElse(node.name() + " was not refused with " + node.binary()));
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
-        } else if (refused.isPresent() && node.location().isDamaged()) {
+        } else if (node.hasMetDamage()) {
             progress.note(node.name() + " stays down with its damaged disk: " + refused.get());
         } else if (refused.isPresent()) {
             progress.check(

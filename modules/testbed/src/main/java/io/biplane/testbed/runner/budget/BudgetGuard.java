@@ -2,7 +2,6 @@ package io.biplane.testbed.runner.budget;
 
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
@@ -88,7 +87,8 @@ public final class BudgetGuard {
     private Optional<String> objection(
             TimelineStep step, List<List<String>> sides, long atNanos, SimCluster cluster) {
         Verb verb = step.verb();
-        boolean isDiskSafe = !budget.isRecoverable() || !isForGood(verb, sides);
+        boolean forgets = forgets(verb, sides);
+        boolean isDiskSafe = !budget.isRecoverable() || !(forgets || isForGood(verb));
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
             return Optional.empty();
         }
@@ -109,25 +109,27 @@ public final class BudgetGuard {
         if (!FaultBudget.cutsItsSides(verb) && !(verb instanceof NetworkFault.PartitionRing)) {
             taken.addAll(relyingOn(taken, cluster, unavailable));
         }
+        Set<String> without = new TreeSet<>(unavailable);
+        without.addAll(taken);
+        Copies copies = new Copies(cluster, without, forgets);
         return tooMany(taken, unavailable, cluster)
-                .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, unavailable, cluster));
+                .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, copies, cluster));
     }
 
-    /**
-     * Who moves to a machine that loses its syncs is no better off than who is there already. What
-     * such a machine has acknowledged goes with its power.
-     */
-    private boolean isForGood(Verb verb, List<List<String>> sides) {
-        boolean switchesOff =
-                verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode;
+    /** Who moves to a machine that loses its syncs is no better off than who is there already. */
+    private boolean isForGood(Verb verb) {
         return FaultBudget.isForGood(verb)
-                || switchesOff
-                        && sides.get(0).stream()
-                                .map(clusters::node)
-                                .anyMatch(node ->
-                                        node.losesSyncs() || node.host().disk().hasLostSyncs())
                 || verb instanceof ProcessVerb.MoveNode move
                         && clusters.node(move.to().toString()).losesSyncs();
+    }
+
+    /** What a machine that loses its syncs has acknowledged goes with its power. */
+    private boolean forgets(Verb verb, List<List<String>> sides) {
+        return (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode)
+                && sides.get(0).stream()
+                        .map(clusters::node)
+                        .anyMatch(
+                                node -> node.losesSyncs() || node.host().disk().hasLostSyncs());
     }
 
     /** Members that may still serve, and that a step which has begun takes sooner or later. */
@@ -234,21 +236,18 @@ public final class BudgetGuard {
         return Optional.of("max_unavailable is " + most + ", and " + why);
     }
 
-    private Optional<String> lostForGood(
-            Set<String> taken, Set<String> unavailable, SimCluster cluster) {
-        Set<String> without = new TreeSet<>(unavailable);
-        without.addAll(taken);
+    private Optional<String> lostForGood(Set<String> taken, Copies copies, SimCluster cluster) {
         List<RangeDescriptor> dark = cluster.ranges().stream()
                 .filter(range -> range.replicas().stream()
                         .anyMatch(replica -> isOnOneOf(replica, taken, cluster)))
-                .filter(range -> !hasQuorum(range, without, cluster))
+                .filter(range -> !copies.hasQuorum(range))
                 .toList();
         if (dark.isEmpty()) {
             return Optional.empty();
         }
         RangeDescriptor first = dark.get(0);
         List<String> left = first.replicas().stream()
-                .filter(replica -> isGood(replica, without, cluster))
+                .filter(replica -> copies.isGood(first, replica))
                 .map(replica -> cluster.nameOf(replica.node()))
                 .toList();
         return Optional.of("of the " + first.replicas().size() + " copies of "
@@ -267,31 +266,6 @@ public final class BudgetGuard {
         return cluster.nodeOf(replica.node())
                 .filter(node -> nodes.contains(node.name()))
                 .isPresent();
-    }
-
-    /** While members change, both the old and the new ones need a majority. */
-    private boolean hasQuorum(RangeDescriptor range, Set<String> without, SimCluster cluster) {
-        return hasMajority(range, Type.VOTER_OUTGOING, without, cluster)
-                && hasMajority(range, Type.VOTER_INCOMING, without, cluster);
-    }
-
-    private boolean hasMajority(
-            RangeDescriptor range, Type half, Set<String> without, SimCluster cluster) {
-        List<ReplicaDescriptor> voters = range.replicas().stream()
-                .filter(replica -> replica.type() == Type.VOTER || replica.type() == half)
-                .toList();
-        long good =
-                voters.stream().filter(voter -> isGood(voter, without, cluster)).count();
-        return 2 * good > voters.size();
-    }
-
-    /** A node whose machine another one has taken lost its disk. */
-    private boolean isGood(ReplicaDescriptor replica, Set<String> without, SimCluster cluster) {
-        return cluster.nodeOf(replica.node())
-                        .filter(node -> !without.contains(node.name())
-                                && !node.location().isDamaged())
-                        .isPresent()
-                && !cluster.invariants().isDiskDistrusted(replica.node());
     }
 
     /** A step begins, at an instant since the run's zero. */

@@ -1,0 +1,41 @@
+package io.biplane.testbed.runner.budget;
+
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor.Type;
+import io.biplane.testbed.cluster.SimCluster;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The good copies of a cluster's ranges.
+ *
+ * @param without machines that do not count
+ * @param areCaughtUp whether a copy has to hold all that is committed: a node that forgets still
+ *     votes, and would elect one that lags
+ */
+record Copies(SimCluster cluster, Set<String> without, boolean areCaughtUp) {
+    /** While members change, both the old and the new ones need a majority. */
+    boolean hasQuorum(RangeDescriptor range) {
+        return hasMajority(range, Type.VOTER_OUTGOING) && hasMajority(range, Type.VOTER_INCOMING);
+    }
+
+    private boolean hasMajority(RangeDescriptor range, Type half) {
+        List<ReplicaDescriptor> voters = range.replicas().stream()
+                .filter(replica -> replica.type() == Type.VOTER || replica.type() == half)
+                .toList();
+        return 2 * voters.stream().filter(voter -> isGood(range, voter)).count() > voters.size();
+    }
+
+    /** A node whose machine another one has taken lost its disk. */
+    boolean isGood(RangeDescriptor range, ReplicaDescriptor replica) {
+        return cluster.nodeOf(replica.node())
+                        .filter(node -> !without.contains(node.name())
+                                && !node.location().isDamaged())
+                        .isPresent()
+                && !cluster.invariants().isDiskDistrusted(replica.node())
+                && (!areCaughtUp
+                        || cluster.invariants().holdsAllCommitted(range.id(), replica.replicaId()));
+    }
+}
