@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.kernel.cpu.Cpu;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
 import io.biplane.kernel.fault.HostFault;
@@ -304,7 +305,24 @@ final class FaultVerbs {
     }
 
     void loseCores(MachineFault.LoseCores lost, Firing firing) {
-        onMachines(new HostFault.LostCores(lost.cores()), firing);
+        List<String> bare =
+                firing.nodes().stream().filter(this::isDownToOneCore).toList();
+        Fault fault = of(firing).begin(new HostFault.LostCores(lost.cores()), firing.nodes());
+        // What has taken the other cores may end first.
+        lasting.atItsEnd(firing, () -> {
+            if (!fault.isInForce()
+                    && bare.equals(firing.nodes())
+                    && bare.stream().allMatch(this::isDownToOneCore)) {
+                bare.forEach(node -> firing.missed(
+                        StepOutcome.Ending.NO_EFFECT, node + " has one core, which stays"));
+            }
+        });
+        lasting.began(firing, fault);
+    }
+
+    private boolean isDownToOneCore(String node) {
+        Cpu cpu = world.simulation().host(node).cpu();
+        return cpu.cores() > 1 && cpu.workingCores() == 1;
     }
 
     void pause(MachineFault.Pause verb, Firing firing) {
