@@ -171,11 +171,17 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"swarm, 4g, 4g", "run, 2500m, 2500m", "swarm, 2500m, 3g", "run, 512k, 2g"})
+    @CsvSource({
+        "swarm, 4g, 4g",
+        "run, 2500m, 2500m",
+        "swarm, 2500m, 3g",
+        "run, 512k, 2g",
+        "run, 4194304k, 4194304k"
+    })
     void when_theFirstSizeOfTheHeapIsAboveOurLargest_then_thatGrows(
             String command, String first, String largest) throws Exception {
         assertThat(launch(
-                        Map.of("JAVA_TOOL_OPTIONS", "-Xms" + first + " -Dx=y"), command, "x.yaml"))
+                        Map.of("JAVA_TOOL_OPTIONS", "-Xms" + first + "\n-Dx=y"), command, "x.yaml"))
                 .filteredOn(option -> option.startsWith("-Xm"))
                 .containsExactly("-Xmx" + largest);
     }

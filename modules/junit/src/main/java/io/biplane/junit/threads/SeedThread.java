@@ -113,11 +113,13 @@ public final class SeedThread {
 
     /**
      * Whether the run has no thread that may still complete a future. One that waits without a
-     * limit does not, such as the idle daemon which Chronicle Map starts with its first store.
+     * limit does not, such as the idle daemon which Chronicle Map starts with its first store; nor
+     * does an earlier run's daemon that is parked, as that of a scheduler is.
      */
     private boolean isAlone() {
         return members().stream()
-                .allMatch(one -> one.getState() == Thread.State.WAITING || inherited.contains(one));
+                .allMatch(one -> one.getState() == Thread.State.WAITING
+                        || inherited.contains(one) && LockSupport.getBlocker(one) != null);
     }
 
     private void end(String what) throws InterruptedException {
