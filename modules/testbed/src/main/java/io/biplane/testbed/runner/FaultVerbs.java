@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner;
 
-import io.biplane.kernel.cpu.Cpu;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
 import io.biplane.kernel.fault.HostFault;
@@ -15,13 +14,12 @@ import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.cluster.SimClusters;
-import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.step.LastCore;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Faults of network, disk, CPU and clock: translates each verb into a fault, and leaves its end to
@@ -91,50 +88,21 @@ final class FaultVerbs {
         return faults.of(firing.step().id());
     }
 
-    /**
-     * The sides of a fault of links, where {@code others} has the machines without a node too: one
-     * that gets a node while the fault lasts would bridge it.
-     */
-    private List<List<String>> withSpares(List<List<String>> sides, Firing firing) {
-        List<List<String>> all = new ArrayList<>(sides);
-        List<List<Target>> written = firing.step().verb().sides();
-        for (int side = 0; side < written.size(); side++) {
-            List<String> spares = written.get(side).stream()
-                    .flatMap(this::sparesAmong)
-                    .filter(spare -> all.stream().noneMatch(names -> names.contains(spare)))
-                    .toList();
-            all.set(side, Stream.concat(all.get(side).stream(), spares.stream()).toList());
-        }
-        return all;
-    }
-
-    private Stream<String> sparesAmong(Target target) {
-        if (!(target instanceof Target.Group group) || group.kind() != Target.GroupKind.OTHERS) {
-            return Stream.empty();
-        }
-        SimClusters clusters = world.clusters();
-        return (group.cluster().isEmpty()
-                        ? clusters.machines()
-                        : clusters.named(group.cluster()).machines())
-                .stream().filter(machine -> !clusters.nodes().contains(machine)).map(SimNode::name);
-    }
-
     void partition(NetworkFault.Partition verb, Firing firing) {
-        lasting.began(
-                firing, of(firing).partition(withSpares(firing.machines(world.loads()), firing)));
+        lasting.began(firing, of(firing).partition(firing.machines(world)));
     }
 
     void oneWay(NetworkFault.OneWay verb, Firing firing) {
-        List<List<String>> sides = withSpares(firing.sides(), firing);
+        List<List<String>> sides = firing.machines(world);
         lasting.began(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
     }
 
     void isolate(NetworkFault.Isolate verb, Firing firing) {
-        lasting.began(firing, of(firing).isolate(firing.nodes()));
+        lasting.began(firing, of(firing).isolate(firing.machines(world).get(0)));
     }
 
     void slowNetwork(NetworkFault.SlowNetwork slow, Firing firing) {
-        List<List<String>> sides = withSpares(firing.sides(), firing);
+        List<List<String>> sides = firing.machines(world);
         Fault fault = of(firing)
                 .slowNetwork(
                         sides.get(0),
@@ -155,7 +123,7 @@ final class FaultVerbs {
     }
 
     void holdPackets(NetworkFault.HoldPackets verb, Firing firing) {
-        List<List<String>> sides = withSpares(firing.sides(), firing);
+        List<List<String>> sides = firing.machines(world);
         lasting.began(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
     }
 
@@ -305,24 +273,17 @@ final class FaultVerbs {
     }
 
     void loseCores(MachineFault.LoseCores lost, Firing firing) {
-        List<String> bare =
-                firing.nodes().stream().filter(this::isDownToOneCore).toList();
-        Fault fault = of(firing).begin(new HostFault.LostCores(lost.cores()), firing.nodes());
-        // What has taken the other cores may end first.
+        List<LastCore> last = firing.nodes().stream()
+                .map(node -> new LastCore(world.simulation(), node, lost.cores()))
+                .toList();
         lasting.atItsEnd(firing, () -> {
-            if (!fault.isInForce()
-                    && bare.equals(firing.nodes())
-                    && bare.stream().allMatch(this::isDownToOneCore)) {
-                bare.forEach(node -> firing.missed(
-                        StepOutcome.Ending.NO_EFFECT, node + " has one core, which stays"));
+            if (last.stream().allMatch(LastCore::wasAllThereWas)) {
+                firing.nodes()
+                        .forEach(node -> firing.missed(
+                                StepOutcome.Ending.NO_EFFECT, node + " has one core, which stays"));
             }
         });
-        lasting.began(firing, fault);
-    }
-
-    private boolean isDownToOneCore(String node) {
-        Cpu cpu = world.simulation().host(node).cpu();
-        return cpu.cores() > 1 && cpu.workingCores() == 1;
+        onMachines(new HostFault.LostCores(lost.cores()), firing);
     }
 
     void pause(MachineFault.Pause verb, Firing firing) {

@@ -4,6 +4,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.testbed.cluster.Availability;
@@ -479,7 +480,12 @@ final class NodeVerbs {
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
         } else if (node.hasMetDamage()) {
-            progress.note(node.name() + " stays down with its damaged disk: " + refused.get());
+            String why = node.name() + " stays down with its damaged disk: " + refused.get();
+            if (FaultBudget.takesNodesInTurn(firing.step().verb())) {
+                firing.missed(StepOutcome.Ending.OVERLAPPED, why); // it was meant to start it
+            } else {
+                progress.note(why);
+            }
         } else if (refused.isPresent()) {
             progress.check(
                     Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());

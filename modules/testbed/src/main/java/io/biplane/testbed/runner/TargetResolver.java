@@ -19,6 +19,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.runner.step.Spares;
 import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.Comparator;
@@ -285,10 +286,7 @@ final class TargetResolver {
         }
         if (target instanceof Target.OfPlace place) {
             return names(clusters.nodes().stream()
-                    .filter(node -> (place.kind() == Target.PlaceKind.REGION
-                                    ? node.config().region()
-                                    : node.config().zone())
-                            .equals(place.place()))
+                    .filter(node -> Spares.isPlaceOf(node, place))
                     .toList());
         }
         return group((Target.Group) target, others, draw);

@@ -16,6 +16,7 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.PendingRemedies;
+import io.biplane.testbed.runner.step.Spares;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
 
@@ -98,7 +99,7 @@ final class VerbExecutor {
         /**
          * Its sides, with the machines that its verb acts on and names otherwise than as a target.
          */
-        List<List<String>> machines(Loads loads) {
+        List<List<String>> machines(World world) {
             Verb verb = step.verb();
             List<List<String>> all = new ArrayList<>(sides);
             if (verb instanceof ClientFault fault) {
@@ -112,10 +113,10 @@ final class VerbExecutor {
                                 side,
                                 Stream.concat(
                                                 all.get(side).stream(),
-                                                loads.hostsOf(all.get(side)).stream())
+                                                world.loads().hostsOf(all.get(side)).stream())
                                         .toList()));
             }
-            return all;
+            return Spares.addTo(all, verb, world.clusters());
         }
 
         /** What the step's demands are called in the list of checks. */
@@ -399,7 +400,7 @@ final class VerbExecutor {
 
     private void act(Firing firing) {
         Verb verb = firing.step().verb();
-        firing.progress().began(verb.label(firing.sides()), firing.machines(world.loads()));
+        firing.progress().began(verb.label(firing.sides()), firing.machines(world));
         if (firing.sides().stream().anyMatch(List::isEmpty)) {
             firing.missed(StepOutcome.Ending.NOBODY, "nobody is left for one of its sides");
             firing.progress().complete();

@@ -2,7 +2,6 @@ package io.biplane.testbed.runner.swarm;
 
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
-import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -106,7 +105,7 @@ public final class Disturbances {
             return heal.stepId().filter(kill::isCalled).isPresent();
         }
         return step != null
-                && step.verb() instanceof ProcessVerb.Restart
+                && FaultBudget.takesNodesInTurn(step.verb())
                 && !Collections.disjoint(later.machines(), killed.machines());
     }
 }
