@@ -54,9 +54,7 @@ final class ServiceStatements {
     }
 
     private static Promise<ControlReply> finish(ControlContext context, Step step) {
-        if (step.decision() == ServiceRules.Nothing.INSTANCE) {
-            return Promise.ready(ControlReply.Done.DONE);
-        }
+        // Also if there was nothing to do: who did it may have died before he told anybody.
         Promise<ControlReply> published =
                 Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE);
         return step.decision() == ServiceRules.StopAndWait.INSTANCE

@@ -51,18 +51,28 @@ public final class VersionStatements {
         return raise(context, ClusterVersion.parse(value.get()));
     }
 
-    /** Raises the context virtual cluster's version; nothing happens when it has it already. */
+    /**
+     * Raises the context virtual cluster's version; when it has it already, all are told so again.
+     */
     public static Promise<ControlReply> raise(ControlContext context, ClusterVersion to) {
         ServerView server = context.server();
         Promise<ControlReply> raised = current(context)
-                .flatMap(from -> to.equals(from)
-                        ? Promise.<ControlReply>ready(ControlReply.Done.DONE)
-                        : checked(context, from, to));
+                .flatMap(from ->
+                        to.equals(from) ? publishedAgain(context) : checked(context, from, to));
         return raised.recover(error -> {
             server.services()
                     .emit(new SqlServerChange.FinalizationRefused(server.name(), error.message()));
             return Promise.failed(error);
         });
+    }
+
+    /** Who has stored the version may have died before he told anybody. */
+    private static Promise<ControlReply> publishedAgain(ControlContext context) {
+        return Transactions.published(
+                context,
+                context.server().tenant().isSystem()
+                        ? CoordinatorPort.RefreshSystem.INSTANCE
+                        : CoordinatorPort.RefreshOwn.INSTANCE);
     }
 
     /** The active version as stored, not as cached. */

@@ -52,9 +52,12 @@ final class SqlInstance {
 
     /** Renews the instance's row. A failure is left to the next beat. */
     void heartbeat() {
-        if (isSignedOn) {
-            putRow(kv);
-        }
+        renewRow();
+    }
+
+    /** A server that has not signed on leaves the row of the one before it as it is. */
+    Promise<?> renewRow() {
+        return isSignedOn ? putRow(kv) : Promise.ready(true);
     }
 
     /** Writes the first row, and tells the other servers of it. */

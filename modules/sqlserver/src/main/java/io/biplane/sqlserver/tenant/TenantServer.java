@@ -417,8 +417,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         statistics.run().then(written -> {
             timers.cancelAll();
             // While a commit may be on its way the row stays, so that schema changes wait.
-            Promise<BatchReply> last =
-                    parent.commits().areOver() ? instance.signOff() : instance.putRow(kv);
+            Promise<?> last = parent.commits().areOver() ? instance.signOff() : instance.renewRow();
             last.onComplete(outcome -> {
                 sessions.reset();
                 state.end();
