@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.HardState;
@@ -93,10 +92,9 @@ class LogStateTest {
     }
 
     @Test
-    void when_aWriteWouldLeaveAHole_then_itIsAViolation() {
+    void when_aWriteWouldLeaveAHole_then_itIsRefused() {
         LogState state = new LogState(LogContents.EMPTY);
-        assertThatThrownBy(() -> state.apply(written(1, 2, 1)))
-                .isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> state.apply(written(1, 2, 1))).isInstanceOf(LogGapException.class);
     }
 
     @Test
