@@ -30,7 +30,10 @@ public final class SeedThread {
     /** A run that has no other thread, and waits for one future so often, waits for ever. */
     private static final int JOIN_WAITS = 50;
 
-    /** Groups that no run has. They are used again because Java 17 never forgets one. */
+    /**
+     * Groups that no run has, the last one first. They are used again because Java 17 never forgets
+     * one.
+     */
     private static final Deque<Group> FREE = new ConcurrentLinkedDeque<>();
 
     private final Group group;

@@ -50,13 +50,11 @@ final class SqlInstance {
         this.kv = kv;
     }
 
-    /** Renews the instance's row. A failure is left to the next beat. */
-    void heartbeat() {
-        renewRow();
-    }
-
-    /** A server that has not signed on leaves the row of the one before it as it is. */
-    Promise<?> renewRow() {
+    /**
+     * Renews the instance's row. A failure is left to the next beat. A server that has not signed
+     * on leaves the row of the one before it as it is.
+     */
+    Promise<?> heartbeat() {
         return isSignedOn ? putRow(kv) : Promise.ready(true);
     }
 

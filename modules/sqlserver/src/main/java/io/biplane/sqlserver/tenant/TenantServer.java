@@ -417,7 +417,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         statistics.run().then(written -> {
             timers.cancelAll();
             // While a commit may be on its way the row stays, so that schema changes wait.
-            Promise<?> last = parent.commits().areOver() ? instance.signOff() : instance.renewRow();
+            Promise<?> last =
+                    parent.commits().areOver() ? instance.signOff() : instance.heartbeat();
             last.onComplete(outcome -> {
                 sessions.reset();
                 state.end();

@@ -14,7 +14,6 @@ import io.biplane.testbed.measure.Samples;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,6 +23,7 @@ import java.util.function.UnaryOperator;
 /** Says what is amiss in clusters that nothing has been done to for a while. */
 public final class ClusterHealth {
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final String UNDER_REPLICATED = "under-replicated";
 
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
@@ -95,13 +95,7 @@ public final class ClusterHealth {
                     range -> cluster.nodes().stream()
                             .filter(SimNode::isReady)
                             .noneMatch(node -> cluster.serves(range.id(), node.name())));
-            lackOf("under-replicated", cluster, range -> isShort(range, cluster, unavailable))
-                    .ifPresent(
-                            lack -> amiss.add(
-                                    new Lack(
-                                            lack.kind(),
-                                            lack.words()
-                                                    + " (a node that is gone is replaced after server.time_until_store_dead)")));
+            add(amiss, UNDER_REPLICATED, cluster, range -> isShort(range, cluster, unavailable));
             add(
                     amiss,
                     "amid a change of replicas",
@@ -114,24 +108,18 @@ public final class ClusterHealth {
 
     private void add(
             List<Lack> amiss, String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
-        lackOf(lack, cluster, lacks).ifPresent(amiss::add);
-    }
-
-    private Optional<Lack> lackOf(
-            String lack, SimCluster cluster, Predicate<RangeDescriptor> lacks) {
         List<String> names = cluster.ranges().stream()
                 .filter(lacks)
                 .map(range -> rangeNames.apply(cluster.fullName(range.id().toString())))
                 .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Lack(
-                        lack,
-                        lack + ": "
-                                + String.join(", ", names.subList(0, Math.min(3, names.size())))
-                                + (names.size() > 3
-                                        ? " and " + (names.size() - 3) + " more"
-                                        : "")));
+        if (!names.isEmpty()) {
+            String first = String.join(", ", names.subList(0, Math.min(3, names.size())));
+            String more = names.size() > 3 ? " and " + (names.size() - 3) + " more" : "";
+            String hint = lack.equals(UNDER_REPLICATED)
+                    ? " (a node that is gone is replaced after server.time_until_store_dead)"
+                    : "";
+            amiss.add(new Lack(lack, lack + ": " + first + more + hint));
+        }
     }
 
     /**

@@ -19,7 +19,7 @@ public final class LastCore {
         this.simulation = simulation;
         this.host = simulation.host(machine);
         this.ownCount = ownCount;
-        // Of a machine with one core that is known beforehand, and told then.
+        // StepEffects tells of a machine that has one core in all; it is not told twice.
         if (host.cpu().workingCores() > 1 || host.cpu().cores() == 1) {
             freeSinceNanos = Long.MIN_VALUE;
         } else {
