@@ -308,6 +308,11 @@ final class LeaseMoves {
         if (group.core().isLeader() && !lag.isSmall(target.get(), context.nowNanos())) {
             return Optional.of("the replica on " + to + " lags");
         }
+        // However little it lacks, it would get none of it. Source: CockroachDB, whose transport
+        // reports such a replica unreachable, which Raft then only probes.
+        if (!context.node().ports().isConnected().test(to)) {
+            return Optional.of("there is no connection with " + to);
+        }
         return Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.storage.engine.Engine;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The node's part of what its replicas work with.
@@ -35,6 +36,7 @@ public record ReplicaNode(
      * @param store their parent
      * @param snapshots brings snapshots to other nodes
      * @param sender takes messages for peers; leaves them to the store's next flush
+     * @param isConnected whether there is a connection with a peer, as far as this node knows
      * @param liveness raises epochs and heartbeats this node
      * @param observer watches the whole simulation
      */
@@ -42,6 +44,7 @@ public record ReplicaNode(
             ActorRef<ReplicaNotice> store,
             ActorRef<SnapshotTransfers.Command> snapshots,
             RaftSender sender,
+            Predicate<NodeId> isConnected,
             LivenessPort liveness,
             ReplicaObserver observer) {}
 

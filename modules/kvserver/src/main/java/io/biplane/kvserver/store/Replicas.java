@@ -59,7 +59,14 @@ final class Replicas {
                 setup.views(),
                 setup.settings(),
                 new ReplicaNode.Ports(
-                        notices, snapshots, sender, setup.ports().liveness(), setup.observer()));
+                        notices,
+                        snapshots,
+                        sender,
+                        peer -> setup.cluster()
+                                .nodes()
+                                .isConnected(peer, setup.services().transport()),
+                        setup.ports().liveness(),
+                        setup.observer()));
     }
 
     Map<RangeId, Hosted> byRange() {

@@ -146,6 +146,7 @@ class PromiseAfterRestartTest {
                                 nobody.narrow(),
                                 nobody.narrow(),
                                 (range, messages) -> {},
+                                peer -> true,
                                 new Unasked(),
                                 ReplicaObserver.NONE)));
     }
