@@ -9,6 +9,7 @@ import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -210,9 +211,9 @@ public final class SimulationInvariants implements ReplicaObserver {
     }
 
     @Override
-    public void supports(NodeId node, SupportView view, Timestamp now) {
+    public void supports(NodeId node, SupportView view, HybridClock clock) {
         if (!distrusted.contains(node)) {
-            support.shows(node, view, now);
+            support.shows(node, view, clock);
         }
     }
 

@@ -3,6 +3,7 @@ package io.biplane.kvserver.invariant;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.kvserver.liveness.SupportView;
@@ -24,6 +25,9 @@ final class SupportIsKept {
     /** What each store shows. */
     private final TreeMap<NodeId, Promises> shown = new TreeMap<>();
 
+    /** Of the process of each store that has last shown something. */
+    private final TreeMap<NodeId, HybridClock> clocks = new TreeMap<>();
+
     /** A promise has arrived at a peer. */
     void arrives(StoreLiveness.Promise promise, NodeId peer) {
         NodeId store = promise.from();
@@ -36,8 +40,13 @@ final class SupportIsKept {
                 .merge(peer, promise.support(), (last, next) -> isLess(last, next) ? next : last);
     }
 
-    /** A store shows what it gives from now on. */
-    void shows(NodeId store, SupportView view, Timestamp now) {
+    /**
+     * A store shows what it gives from now on. What a process shows first, the one before it may
+     * have decided by a clock that was further, without living to see it synced.
+     */
+    void shows(NodeId store, SupportView view, HybridClock clock) {
+        Timestamp now = clock.watch().max(clocks.getOrDefault(store, clock).watch());
+        clocks.put(store, clock);
         shown.put(store, view.given());
         arrived.getOrDefault(store, new TreeMap<>()).entrySet().removeIf(entry -> {
             Support given = view.given().get(entry.getKey());

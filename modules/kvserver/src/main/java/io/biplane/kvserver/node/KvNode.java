@@ -89,8 +89,7 @@ public final class KvNode {
                 Gossip.create(new GossipSetup(
                         nodes, views.liveness(), views.stores(), clock, services, nodeLiveness)),
                 "gossip");
-        views.support()
-                .onChange(view -> config.observer().supports(config.self(), view, clock.watch()));
+        views.support().onChange(view -> config.observer().supports(config.self(), view, clock));
         ActorRef<StoreLiveness.Command> storeLiveness = context.spawn(
                 StoreLiveness.create(
                         new StoreLivenessSetup(liveness, views.version(), views.support())),

@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.liveness.LivenessView;
@@ -56,9 +57,9 @@ public interface ReplicaObserver {
     /**
      * A store shows the support that it gives and has.
      *
-     * @param now by the store's clock
+     * @param clock of the store's process; to be watched, not read
      */
-    default void supports(NodeId node, SupportView view, Timestamp now) {}
+    default void supports(NodeId node, SupportView view, HybridClock clock) {}
 
     /** A leaseholder tells a client that its write at {@code index} has taken effect. */
     default void acknowledges(RangeId range, NodeId node, long index) {}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.kvserver.liveness.SupportView;
@@ -21,6 +22,13 @@ class SupportIsKeptTest {
 
     private final SupportIsKept watch = new SupportIsKept();
 
+    private long wallSeconds;
+    private HybridClock clock = clockOfNewProcess();
+
+    private HybridClock clockOfNewProcess() {
+        return new HybridClock(() -> wallSeconds * SECOND, SECOND);
+    }
+
     private static Timestamp at(long seconds) {
         return Timestamp.of(seconds * SECOND);
     }
@@ -28,7 +36,8 @@ class SupportIsKeptTest {
     private void shows(long epoch, long until, long now) {
         Timestamp end = until == 0 ? Timestamp.ZERO : at(until);
         Promises given = Promises.NONE.with(PEER, new Support(epoch, end));
-        watch.shows(STORE, new SupportView(given, Promises.NONE), at(now));
+        wallSeconds = now;
+        watch.shows(STORE, new SupportView(given, Promises.NONE), clock);
     }
 
     private void arrives(long epoch, long until) {
@@ -67,7 +76,7 @@ class SupportIsKeptTest {
                         new SupportView(
                                 Promises.NONE.with(new NodeId(3), new Support(1, at(9))),
                                 Promises.NONE),
-                        at(4)))
+                        clockOfNewProcess()))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("has promised n2");
     }
@@ -80,5 +89,23 @@ class SupportIsKeptTest {
         assertThatThrownBy(() -> shows(2, 0, 4))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("withdraws");
+    }
+
+    @Test
+    void the_last_process_may_have_withdrawn_it_by_a_clock_that_was_ahead() {
+        shows(1, 5, 2);
+        arrives(1, 5);
+        wallSeconds = 12;
+        clock.peek();
+        clock = clockOfNewProcess();
+        assertThatCode(() -> shows(2, 0, 4)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void a_new_process_is_no_reason_to_withdraw_it() {
+        shows(1, 5, 2);
+        arrives(1, 5);
+        clock = clockOfNewProcess();
+        assertThatThrownBy(() -> shows(2, 0, 4)).hasMessageContaining("withdraws");
     }
 }
