@@ -162,8 +162,14 @@ final class ChronicleVersionStore implements VersionStore {
 
     private void store(byte[] entryKey, byte[] value) {
         if (!entries.put(entryKey, value)) {
-            throw new StoreFullException(
-                    "the store is full: no room for " + value.length + " bytes");
+            String why = "the store is full: no room for " + value.length + " bytes";
+            if (entries.isInFile()) {
+                throw new StoreFullException(why);
+            }
+            // No disk's fault: a cause of Java's own stops the run, where one of ours ends a node.
+            String limit = why
+                    + "; with 'storage: chronicle' a simulated node holds about 2 GB: write fewer or smaller values";
+            throw new StoreFullException(limit, new IllegalStateException(limit));
         }
     }
 

@@ -35,7 +35,9 @@ class ChronicleEngineTest extends EngineContract {
             }
         }
         assertThat(stored).isBetween(10, 10_000);
-        assertThat(full).hasMessageContaining("full");
+        assertThat(full)
+                .hasMessageContaining("full")
+                .hasRootCauseInstanceOf(IllegalStateException.class);
         // both keys of the refused batch are absent, all others present
         assertThat(small.statistics(ALL, at(1)).keys()).isEqualTo(2L * stored);
         assertThat(small.newest(key("a" + stored))).isEmpty();
