@@ -213,7 +213,9 @@ final class LeaseReasons {
         if (found.isPresent()) {
             return Chains.inTurn(List.of(handed), troubles.withStep(target, found.get()));
         }
+        List<String> voters = troubles.votersBeside(target, gap.range(), at);
         return troubles.losses(target, at, at + LapseReasons.RENEWAL_NANOS).stream()
+                .filter(lost -> voters.contains(lost.from()) || voters.contains(lost.to()))
                 .filter(lost -> troubles.isCutAt(lost, at + LapseReasons.RENEWAL_NANOS))
                 .findFirst()
                 .map(lost -> troubles.withStep(

@@ -170,7 +170,7 @@ final class MachineReasons {
         }
         return Chains.inTurn(
                 chain,
-                troubles.loss(step.host(), step.fromNanos(), step.untilNanos())
+                troubles.loss(step.host(), others, step.fromNanos(), step.untilNanos())
                         .map(lost -> lostBetween(lost, step.host()))
                         .orElseGet(() -> others.stream()
                                 .flatMap(node -> troubles.condition(node, step, Kind.DISK).stream())

@@ -399,7 +399,8 @@ public final class Reasons {
                 "writes to " + step.about() + " waited on " + step.host() + ", which held its lease"
                         + leader.map(node -> ", for " + node + ", which led its Raft group")
                                 .orElse(", while nobody led its Raft group")));
-        troubles.loss(step.host(), step.fromNanos(), step.untilNanos())
+        List<String> voters = troubles.votersBeside(step.host(), step.about(), step.fromNanos());
+        troubles.loss(step.host(), voters, step.fromNanos(), step.untilNanos())
                 .ifPresent(lost -> chain.addAll(machines.lostBetween(lost, step.host())));
         return chain;
     }

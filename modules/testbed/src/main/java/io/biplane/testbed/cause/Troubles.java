@@ -315,9 +315,14 @@ public record Troubles(
 
     /** The same of one pair of machines, whoever sent. */
     Optional<Losses.Stretch> loss(String one, String other, long from, long until) {
+        return loss(one, List.of(other), from, until);
+    }
+
+    /** The same between one machine and any of some others. */
+    Optional<Losses.Stretch> loss(String one, List<String> others, long from, long until) {
         return lossesBefore(from, until)
-                .filter(lost -> lost.from().equals(one) && lost.to().equals(other)
-                        || lost.from().equals(other) && lost.to().equals(one))
+                .filter(lost -> lost.from().equals(one) && others.contains(lost.to())
+                        || others.contains(lost.from()) && lost.to().equals(one))
                 .max(gravestLast());
     }
 
