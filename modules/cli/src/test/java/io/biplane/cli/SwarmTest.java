@@ -833,4 +833,55 @@ class SwarmTest {
         assertThat(files("a").get("summary.json"))
                 .containsIgnoringWhitespaces("\"lease.acquired\": {\"during\": {\"kill\": 1}");
     }
+
+    @Test
+    void a_gate_says_that_the_seed_of_the_mark_has_left_a_step_out() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: a fault on each side of the mark
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                horizon: 2s
+                timeline:
+                  - { every: 200ms, between: [100ms, 900ms], pause: n3, for: 50ms }
+                  - { every: 200ms, between: [100ms, 900ms], isolate: n2, for: 50ms }
+                  - { at: 500ms, mark: still }
+                  - { at: 700ms, slow_cpu: { node: n2, factor: 2 }, for: 100ms }
+                """);
+        Session gate = session("a");
+        assertThat(run(gate, "--seeds", "1..2", "--from", "still:1", "--floor=faults=1"))
+                .isEqualTo(3);
+        assertThat(gate.out())
+                .contains("isolate took effect 0 times", "if seed 1 leaves it out: try another");
+    }
+
+    @Test
+    @Tag("slow")
+    void of_several_files_a_failure_names_its_own() throws Exception {
+        Path other = Files.move(scenario("1ms"), folder.resolve("other.yaml"));
+        scenario("1m");
+        Session session = session("a");
+        assertThat(run(session, other.toString(), "--seeds", "1")).isEqualTo(1);
+        assertThat(session.out()).contains("other: 1 run, seed 1");
+        assertThat(files("a").get("summary.html")).contains("other: kv.unavailable");
+    }
+
+    @Test
+    void a_kill_of_two_nodes_is_not_over_when_one_is_back() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: one of two comes back
+                clusters:
+                  e:
+                    nodes: 5
+                    version: "25.2"
+                    storage: heap
+                    replicas: { main.kv: { nodes: [n1, n2, n3], lease: n3 } }
+                timings: { start: 100ms }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                horizon: 10s
+                timeline: [{ at: 1s, kill: [n3, n5] }, { at: 1100ms, restart: n5 }]
+                """);
+        assertThat(run(session("a"), "--seeds", "1")).isEqualTo(0);
+        assertThat(files("a").get("summary.json"))
+                .containsIgnoringWhitespaces("\"lease.acquired\": {\"during\": {\"kill\": 1}");
+    }
 }

@@ -111,4 +111,22 @@ class ClassArchiveTest {
         assertThat(start(archive, held)).contains(SHARED);
         assertThat(made()).hasSize(1);
     }
+
+    /** The maker names a collector of its own, and Java refuses two. */
+    @Test
+    @Tag("nightly")
+    void when_theUserHasChosenACollector_then_theArchiveIsMadeAllTheSame() throws Exception {
+        Unpacked archive = Unpacked.into(
+                Files.createDirectory(folder.resolve("unpacked")),
+                Path.of(System.getProperty("biplane.archive")));
+        Training.shorten(archive.root());
+        assertThat(start(
+                        archive,
+                        Map.of(
+                                "BIPLANE_CLASS_ARCHIVE",
+                                "wait",
+                                "JAVA_TOOL_OPTIONS",
+                                "-XX:+UseG1GC")))
+                .contains(SHARED);
+    }
 }

@@ -7,9 +7,10 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.result.FaultWindow;
 
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -45,36 +46,47 @@ public final class Disturbances {
     }
 
     /**
-     * A kill without {@code for} is a moment, unless a later step starts its node again, before a
-     * quiet window has.
+     * A kill without {@code for} is a moment, unless later steps start its nodes again, before a
+     * quiet window has: then it lasts until the last of them is over.
      */
     FaultWindow whole(FaultWindow window) {
         if (!isMomentOfAnEnd(window)) {
             return window;
         }
-        TimelineStep step = steps.get(window.step());
-        return windows.subList(windows.indexOf(window) + 1, windows.size()).stream()
-                .filter(later -> startsAgain(later, step, window))
-                .findFirst()
-                .filter(start -> quiet.stream()
-                        .map(FaultBudget.Quiet::fromNanos)
-                        .noneMatch(at -> window.fromNanos() < at && at <= start.fromNanos()))
+        return window.machines().stream()
+                .flatMap(machine -> start(window, machine).stream())
+                .max(Comparator.comparingLong(start -> start.endNanos(Long.MAX_VALUE)))
                 .map(start -> lastingUntil(window, start.untilNanos()))
                 .orElse(window);
     }
 
+    private Optional<FaultWindow> start(FaultWindow kill, String machine) {
+        TimelineStep step = steps.get(kill.step());
+        return windows.subList(windows.indexOf(kill) + 1, windows.size()).stream()
+                .filter(later -> startsAgain(later, step, machine))
+                .findFirst()
+                .filter(start -> quiet.stream()
+                        .map(FaultBudget.Quiet::fromNanos)
+                        .noneMatch(at -> kill.fromNanos() < at && at <= start.fromNanos()));
+    }
+
     /**
-     * Some of the windows, where a kill without {@code for} lasts as long as its node is down:
-     * until a step or a quiet window starts it, else to the end.
+     * Some of the windows, where a kill without {@code for} lasts as long as one of its nodes is
+     * down: until a step or a quiet window starts it, else to the end.
      */
     public List<FaultWindow> whileDown(List<FaultWindow> some) {
-        return some.stream().map(this::whole).map(this::untilQuiet).toList();
+        return some.stream()
+                .map(window -> leavesOneDown(window) ? untilQuiet(window) : whole(window))
+                .toList();
+    }
+
+    private boolean leavesOneDown(FaultWindow window) {
+        return isMomentOfAnEnd(window)
+                && window.machines().stream()
+                        .anyMatch(machine -> start(window, machine).isEmpty());
     }
 
     private FaultWindow untilQuiet(FaultWindow window) {
-        if (!isMomentOfAnEnd(window)) {
-            return window;
-        }
         return lastingUntil(
                 window,
                 quiet.stream()
@@ -99,13 +111,13 @@ public final class Disturbances {
                 untilNanos);
     }
 
-    private boolean startsAgain(FaultWindow later, TimelineStep kill, FaultWindow killed) {
+    private boolean startsAgain(FaultWindow later, TimelineStep kill, String machine) {
         TimelineStep step = steps.get(later.step());
         if (step != null && step.verb() instanceof Remedy.Heal heal) {
             return heal.stepId().filter(kill::isCalled).isPresent();
         }
         return step != null
                 && FaultBudget.takesNodesInTurn(step.verb())
-                && !Collections.disjoint(later.machines(), killed.machines());
+                && later.machines().contains(machine);
     }
 }
