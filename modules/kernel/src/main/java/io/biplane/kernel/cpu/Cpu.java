@@ -367,6 +367,11 @@ public final class Cpu {
         plain = !modelled && !isPaused() && backlog.isEmpty();
     }
 
+    /** Whether the machine is paused, and has been since a virtual instant. */
+    public boolean isPausedSince(long atNanos) {
+        return isPaused() && pausedAtNanos <= atNanos;
+    }
+
     /** Whether the machine is paused. */
     public boolean isPaused() {
         return pausedAtNanos >= 0;

@@ -26,7 +26,9 @@ public record Coverage(
         LEASE_EXPIRED("lease.expired", "a lease ran out"),
         LEADER_CHANGED("raft.leader", "a Raft group got a new leader"),
         LEADER_STEPPED_DOWN("raft.stepdown", "a Raft leader gave up"),
-        SNAPSHOT_SENT("range.snapshot", "a replica got a snapshot"),
+        SNAPSHOT_SENT(
+                "range.snapshot",
+                "a leader began to send a snapshot; event(range.snapshot_delivered) says that one arrived"),
         REPLICAS_CHANGED("range.replicas", "a range's set of replicas changed"),
         HEARTBEAT_FAILED("liveness.heartbeat_failed", "a node could not renew its liveness"),
         EPOCH_BUMPED("liveness.epoch_bumped", "a node's liveness epoch was raised by another"),

@@ -33,7 +33,7 @@ public sealed interface Condition {
         }
     }
 
-    /** Every running node has at least this binary: {@code all_binaries(24.2)}. */
+    /** Every running node has come up with at least this binary: {@code all_binaries(24.2)}. */
     record AllBinaries(ClusterVersion version, SourcePosition position) implements Condition {
         @Override
         public String toString() {

@@ -120,6 +120,11 @@ final class Connection {
         return state.session.isPresent();
     }
 
+    /** Whether it has a session, or speaks to a node about one. */
+    boolean isOpen() {
+        return state.relay.isPresent();
+    }
+
     /** Node of the session; of the one being made while there is none. */
     String node() {
         return state.node;

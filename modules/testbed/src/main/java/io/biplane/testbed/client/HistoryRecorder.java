@@ -44,11 +44,13 @@ final class HistoryRecorder implements OperationRecorder {
     }
 
     @Override
-    public void started(ClientConfig client, Supplier<Stream<Pending>> waiting) {
-        clients.put(client.name(), new Client(client, waiting));
+    public void started(
+            ClientConfig client, Connection connection, Supplier<Stream<Pending>> waiting) {
+        clients.put(client.name(), new Client(client, connection, waiting));
     }
 
-    private record Client(ClientConfig config, Supplier<Stream<Pending>> waiting) {
+    private record Client(
+            ClientConfig config, Connection connection, Supplier<Stream<Pending>> waiting) {
         /** What it has not given up. */
         Stream<Pending> uncounted() {
             return waiting.get().filter(pending -> !pending.isCounted());
@@ -67,9 +69,17 @@ final class HistoryRecorder implements OperationRecorder {
 
     /** What the clients of a load wait for, and have not given up. */
     Stream<Pending> waiting(String load) {
+        return clientsOf(load).flatMap(Client::uncounted);
+    }
+
+    /** Of each client of a load. */
+    Stream<Connection> connections(String load) {
+        return clientsOf(load).map(Client::connection);
+    }
+
+    private Stream<Client> clientsOf(String load) {
         return clients.values().stream()
-                .filter(client -> client.config().load().name().equals(load))
-                .flatMap(Client::uncounted);
+                .filter(client -> client.config().load().name().equals(load));
     }
 
     @Override

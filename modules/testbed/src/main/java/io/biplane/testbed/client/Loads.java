@@ -442,4 +442,17 @@ public final class Loads {
         return simulation.nowNanos() - zeroNanos
                 >= load(load).config().schedule().fromNanos();
     }
+
+    /** Whether some client of a load has a session now. */
+    public boolean hasSession(String load) {
+        return recorder.connections(load).anyMatch(Connection::isReady);
+    }
+
+    /** Whether a machine of clients has a connection to one of some nodes, or is making one. */
+    public boolean isConnected(String host, List<String> nodes) {
+        return loads.keySet().stream()
+                .filter(load -> hostOf(load).equals(host))
+                .flatMap(recorder::connections)
+                .anyMatch(connection -> connection.isOpen() && nodes.contains(connection.node()));
+    }
 }

@@ -15,7 +15,7 @@ interface OperationRecorder {
      *
      * @param waiting what is due and not over, whenever it is asked
      */
-    void started(ClientConfig client, Supplier<Stream<Pending>> waiting);
+    void started(ClientConfig client, Connection connection, Supplier<Stream<Pending>> waiting);
 
     /** A client has a session on a node. */
     void connected(ClientConfig client, String node, long atNanos);

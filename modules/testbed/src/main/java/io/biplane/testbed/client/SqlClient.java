@@ -130,7 +130,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         this.random = services.random(
                 "workload." + config.load().name() + ".client-" + (config.number() + 1));
         this.connection = new Connection(context, timers, services, config);
-        recorder.started(config, () -> Stream.concat(running.stream(), backlog.stream()));
+        recorder.started(
+                config, connection, () -> Stream.concat(running.stream(), backlog.stream()));
         connection.open("");
         scheduleOnTime();
     }
@@ -269,10 +270,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 running.map(this::patienceEndsAt).orElse(Long.MAX_VALUE),
                 backlog.isEmpty() ? Long.MAX_VALUE : runsOutAt(backlog.peek()));
         if (next < Long.MAX_VALUE) {
-            timers.startSingleTimer(
-                    TimedOut.INSTANCE,
-                    TimedOut.INSTANCE,
-                    Duration.ofNanos(Math.max(0, next - sinceZero())));
+            Duration delay = Duration.ofNanos(Math.max(0, next - sinceZero()));
+            timers.startSingleTimer(TimedOut.INSTANCE, TimedOut.INSTANCE, delay);
         }
     }
 

@@ -2,6 +2,7 @@ package io.biplane.testbed.cluster;
 
 import io.biplane.base.id.NodeId;
 
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -10,9 +11,16 @@ public final class Location {
     /** A disk that is wiped comes to have another node. */
     private final Set<NodeId> decommissioned = new TreeSet<>();
 
+    private final Set<Harm> harms = EnumSet.noneOf(Harm.class);
+
     private SimNode machine;
     private int drainCount;
-    private boolean isDamaged;
+    private int startCount;
+
+    private enum Harm {
+        DAMAGED,
+        FORGOT
+    }
 
     Location(SimNode machine) {
         this.machine = machine;
@@ -48,11 +56,11 @@ public final class Location {
 
     /** A record on the disk was damaged on purpose, perhaps before its node has joined. */
     public void damaged() {
-        isDamaged = true;
+        harms.add(Harm.DAMAGED);
     }
 
     void wiped() {
-        isDamaged = false;
+        harms.remove(Harm.DAMAGED);
     }
 
     /**
@@ -60,6 +68,24 @@ public final class Location {
      * one, and its copies are lost all the same.
      */
     public boolean isDamaged() {
-        return isDamaged;
+        return harms.contains(Harm.DAMAGED);
+    }
+
+    void forgot() {
+        harms.add(Harm.FORGOT);
+    }
+
+    /** Whether a loss of power has ever taken from the disk what it had called durable. */
+    public boolean hasForgotten() {
+        return harms.contains(Harm.FORGOT);
+    }
+
+    void started() {
+        startCount++;
+    }
+
+    /** How many processes were started on that disk. */
+    public int startCount() {
+        return startCount;
     }
 }

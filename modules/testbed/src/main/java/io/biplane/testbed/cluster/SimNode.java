@@ -229,6 +229,7 @@ public final class SimNode {
         binary = withBinary;
         cluster.observer().view(name()).refusal = Optional.empty();
         forgetSelfEnd();
+        location.started();
         process = Optional.of(cluster.bootProcess(this));
         toldOfStart.forEach(Runnable::run);
         toldOfStart.clear();
@@ -283,6 +284,9 @@ public final class SimNode {
 
     /** Cuts the machine's power. */
     public void powerOff() {
+        if (host.disk().hasLostSyncs()) {
+            location.forgot();
+        }
         host.powerOff();
         forgetSelfEnd();
     }
@@ -417,11 +421,11 @@ public final class SimNode {
      * Runs an actor in the node's process that is no part of it, as somebody does who has broken
      * in. Nothing happens when no process runs.
      *
-     * @param name of the actor, made unique in the process
+     * @param name of the actor; the number of the event makes it unique
      */
     public void intrude(Behavior<?> behavior, String name) {
         process.ifPresent(system ->
-                system.systemActorOf(behavior, name + "-" + sim.nowNanos(), Props.empty()));
+                system.systemActorOf(behavior, name + "-" + sim.eventCount(), Props.empty()));
     }
 
     void setMembership(NodeId node, Membership membership, Consumer<Boolean> isStored) {

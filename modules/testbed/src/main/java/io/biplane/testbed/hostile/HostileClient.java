@@ -22,6 +22,7 @@ import io.biplane.testbed.change.TestbedChange;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -71,8 +72,8 @@ final class HostileClient {
      * What is to be tried.
      *
      * @param self the node in whose process this runs
-     * @param isStopped whether the virtual cluster's service is stopped, so that even its own keys
-     *     are nobody's
+     * @param isStopped whether the virtual cluster's service was stopped when this was planned, so
+     *     that even its own keys were nobody's
      */
     record Mission(
             NodeId self,
@@ -86,14 +87,16 @@ final class HostileClient {
      * What became of it.
      *
      * @param refused batches that had to be refused and were
-     * @param answered batches of its own keys that were answered
+     * @param isOwnRefused whether one on its own keys was refused
+     * @param answered in words, the first batch on its own keys that was answered
      */
-    record Result(int refused, int answered) {}
+    record Result(int refused, boolean isOwnRefused, Optional<String> answered) {}
 
     /** Counted while answers come. */
     private static final class Tally {
         int refused;
-        int answered;
+        boolean isOwnRefused;
+        Optional<String> answered = Optional.empty();
     }
 
     /** What it takes. */
@@ -131,7 +134,7 @@ final class HostileClient {
         HostServices.of(context.getSystem())
                 .emit(new TestbedChange.HostileClientRefused(
                         mission.virtualCluster(), mission.victim(), tally.refused));
-        done.accept(new Result(tally.refused, tally.answered));
+        done.accept(new Result(tally.refused, tally.isOwnRefused, tally.answered));
         return Behaviors.stopped();
     }
 
@@ -179,20 +182,22 @@ final class HostileClient {
             return;
         }
         Order order = mission.orders().get((int) answer.requestId());
-        boolean mustBeRefused = order.intrusion().isForeign() || mission.isStopped();
+        boolean isForeign = order.intrusion().isForeign();
         if (answer.reply() instanceof BatchReply.Unauthorized) {
-            tally.refused += mustBeRefused ? 1 : 0;
+            tally.refused += isForeign || mission.isStopped() ? 1 : 0;
+            tally.isOwnRefused |= !isForeign;
         } else if (answer.reply() instanceof BatchReply.ClockUntrusted) {
             return; // it did not get as far as the wall
-        } else if (mustBeRefused) {
-            throw new InvariantViolation("'" + mission.virtualCluster() + "'"
-                    + (order.intrusion().isForeign()
-                            ? " was answered on keys of others: "
-                            : " was answered though its service is stopped: ")
-                    + order.intrusion().what() + ", " + order.way().words + ": "
-                    + answer.reply().getClass().getSimpleName());
-        } else {
-            tally.answered++;
+        } else if (isForeign) {
+            throw new InvariantViolation("'" + mission.virtualCluster()
+                    + "' was answered on keys of others: " + words(order, answer));
+        } else if (tally.answered.isEmpty()) {
+            tally.answered = Optional.of(words(order, answer));
         }
+    }
+
+    private static String words(Order order, BatchAnswer answer) {
+        return order.intrusion().what() + ", " + order.way().words + ": "
+                + answer.reply().getClass().getSimpleName();
     }
 }

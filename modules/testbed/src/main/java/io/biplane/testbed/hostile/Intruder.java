@@ -2,8 +2,10 @@ package io.biplane.testbed.hostile;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.server.ServiceMode;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.SimCluster;
@@ -13,15 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Breaks into a node and sends batches in one virtual cluster's name for what is another's.
  * Control: to be called between {@code run…} calls or from control events.
  */
 public final class Intruder {
-    /** Answers while a service is stopped; every other word is a state on the way. */
-    private static final String NOT_SERVED = "none";
-
     private final SimCluster cluster;
 
     /**
@@ -37,7 +37,12 @@ public final class Intruder {
     }
 
     /** A row of {@code SHOW VIRTUAL CLUSTERS}. */
-    private record Listed(TenantId id, String name, String serviceMode) {}
+    private record Listed(TenantId id, String name, String serviceMode) {
+        boolean isServed() {
+            return Stream.of(ServiceMode.values())
+                    .anyMatch(mode -> mode.isServed() && mode.toString().equals(serviceMode));
+        }
+    }
 
     /** An intruder in a cluster that is virtualized. */
     public Intruder(SimCluster cluster) {
@@ -52,22 +57,19 @@ public final class Intruder {
      * @param done told once, as a control event
      */
     public void attack(SimNode from, String virtualCluster, String victim, Consumer<Outcome> done) {
-        boolean isAsked = cluster.runSql(
-                        "system",
-                        "SHOW VIRTUAL CLUSTERS",
-                        result -> result.error()
-                                .ifPresentOrElse(
-                                        error -> done.accept(Outcome.failed(
-                                                "nobody said who is who: " + error.message())),
-                                        () -> attack(
-                                                from,
-                                                virtualCluster,
-                                                victim,
-                                                listed(result),
-                                                done)))
-                .isPresent();
+        list(known -> attack(from, virtualCluster, victim, known, done), done);
+    }
+
+    private void list(Consumer<List<Listed>> known, Consumer<Outcome> failed) {
+        Consumer<StatementResult> answered = result -> result.error()
+                .ifPresentOrElse(
+                        error -> failed.accept(
+                                Outcome.failed("nobody said who is who: " + error.message())),
+                        () -> known.accept(listed(result)));
+        boolean isAsked =
+                cluster.runSql("system", "SHOW VIRTUAL CLUSTERS", answered).isPresent();
         if (!isAsked) {
-            done.accept(Outcome.failed("no node is up to say who is who"));
+            failed.accept(Outcome.failed("no node is up to say who is who"));
         }
     }
 
@@ -100,7 +102,7 @@ public final class Intruder {
             return;
         }
         TenantId tenant = attacker.get().id();
-        boolean isStopped = attacker.get().serviceMode().equals(NOT_SERVED);
+        boolean isStopped = isStopped(attacker.get());
         HostileClient.Mission mission = new HostileClient.Mission(
                 from.id().get(),
                 tenant,
@@ -112,18 +114,59 @@ public final class Intruder {
                 HostileClient.create(
                         mission,
                         from.await(
-                                result -> done.accept(outcome(result, isStopped)),
+                                result -> judge(attacker.get(), isStopped, result, done),
                                 () -> done.accept(Outcome.failed(
                                         "the hostile client ended with " + from.name())))),
                 "hostile-client");
     }
 
-    /** Refusals mean something when the same client is answered on its own keys. */
-    private static Outcome outcome(HostileClient.Result result, boolean isStopped) {
-        boolean isShown = result.refused() > 0 && (isStopped || result.answered() > 0);
-        return isShown
-                ? new Outcome(result.refused(), Optional.empty())
-                : Outcome.failed("nobody answered, not even on its own keys");
+    /** A node that still has a server of it may not have heard, and its wall neither. */
+    private boolean isStopped(Listed listed) {
+        return listed.serviceMode().equals(ServiceMode.NONE.toString())
+                && cluster.nodes().stream().noneMatch(node -> node.hasSqlServer(listed.name()));
+    }
+
+    /**
+     * Refusals mean something when the same client is answered on its own keys, or its service is
+     * none. Where the answers do not fit the service as it was, that may have changed meanwhile.
+     */
+    private void judge(
+            Listed before,
+            boolean wasStopped,
+            HostileClient.Result result,
+            Consumer<Outcome> done) {
+        if (wasStopped && result.answered().isPresent()) {
+            list(
+                    known -> {
+                        if (named(known, before.name()).filter(this::isStopped).isPresent()) {
+                            throw new InvariantViolation("'" + before.name()
+                                    + "' was answered though its service is stopped: "
+                                    + result.answered().get());
+                        }
+                        done.accept(outcome(result, true));
+                    },
+                    done);
+        } else if (result.answered().isPresent() || !before.isServed()) {
+            done.accept(outcome(result, true));
+        } else if (result.isOwnRefused()) {
+            list(
+                    known -> done.accept(outcome(
+                            result,
+                            named(known, before.name()).filter(Listed::isServed).isEmpty())),
+                    done);
+        } else {
+            done.accept(outcome(result, false));
+        }
+    }
+
+    private static Outcome outcome(HostileClient.Result result, boolean doRefusalsCount) {
+        if (result.refused() > 0 && doRefusalsCount) {
+            return new Outcome(result.refused(), Optional.empty());
+        }
+        return Outcome.failed(
+                result.isOwnRefused()
+                        ? "it was refused on its own keys, too"
+                        : "nobody answered, not even on its own keys");
     }
 
     private static Optional<Listed> named(List<Listed> known, String name) {

@@ -171,6 +171,16 @@ final class AdminVerbs {
     }
 
     void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {
+        String name = finalize.virtualCluster();
+        if (finalize.refusal().isEmpty()
+                && world.clusters()
+                        .of(name)
+                        .activeVersion(world.clusters().addressOf(name))
+                        .equals(finalize.version())) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT,
+                    name + " was at " + finalize.version() + " already");
+        }
         runAgainIfLost(
                 finalize.virtualCluster(),
                 "SET CLUSTER SETTING version = '" + finalize.version() + "'",

@@ -40,7 +40,8 @@ final class Conditions {
                     .toList();
             return !running.isEmpty()
                     && running.stream()
-                            .allMatch(node -> node.binary().isAtLeast(binaries.version()));
+                            .allMatch(node ->
+                                    node.isReady() && node.binary().isAtLeast(binaries.version()));
         }
         Condition.Node node = (Condition.Node) condition;
         if (node.node() instanceof Target.Group group

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
 import io.biplane.kernel.fault.HostFault;
@@ -11,9 +12,11 @@ import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.fault.Impairment;
@@ -128,8 +131,23 @@ final class FaultVerbs {
     }
 
     void dropConnections(NetworkFault.DropConnections verb, Firing firing) {
-        of(firing).dropConnections(firing.sides().get(0), firing.sides().get(1));
+        List<String> one = firing.sides().get(0);
+        List<String> other = firing.sides().get(1);
+        if (!connects(one, other) && !connects(other, one)) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, "its sides had no connection");
+        }
+        of(firing).dropConnections(one, other);
         firing.progress().complete();
+    }
+
+    /** Nodes are connected to all others; clients to their gateways alone. */
+    private boolean connects(List<String> from, List<String> to) {
+        List<String> nodes =
+                world.clusters().machines().stream().map(SimNode::name).toList();
+        return from.stream()
+                .anyMatch(host -> nodes.contains(host)
+                        ? to.stream().anyMatch(nodes::contains)
+                        : world.loads().isConnected(host, to));
     }
 
     void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
@@ -192,6 +210,11 @@ final class FaultVerbs {
     }
 
     void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
+        Latency own = world.scenario().environment().disk().sync();
+        if (slow.sync().meanNanos() <= own.meanNanos()) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT, "its 'sync' is no longer than the disk's own");
+        }
         onDisks(new HostFault.SlowDisk(slow.sync()), firing);
     }
 
@@ -259,13 +282,29 @@ final class FaultVerbs {
                 .toList();
         firing.nodes().stream()
                 .filter(node -> !spared.contains(node))
-                .forEach(node -> world.clusters().node(node).location().damaged());
+                .forEach(node -> damaged(world.clusters().node(node), where, firing));
         if (!spared.isEmpty()) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT,
                     "no such record was on " + String.join(", ", spared));
         }
         firing.progress().complete();
+    }
+
+    /** Rows are read while a process runs; the other stores when one starts. */
+    private void damaged(SimNode node, NodeVolume where, Firing firing) {
+        Location disk = node.location();
+        disk.damaged();
+        int startsBefore = disk.startCount();
+        lasting.atItsEnd(firing, () -> {
+            if (where != NodeVolume.ROWS
+                    && disk.startCount() == startsBefore
+                    && !disk.machine().hasMetDamage()) {
+                firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        node.name() + " was not started again, and has not read it");
+            }
+        });
     }
 
     void slowCpu(MachineFault.SlowCpu slow, Firing firing) {
@@ -305,6 +344,10 @@ final class FaultVerbs {
     }
 
     void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
+        if (!world.loads().hasSession(verb.load())) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT, "no client of " + verb.load() + " had a session");
+        }
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();

@@ -11,6 +11,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
 
 import java.util.List;
@@ -140,6 +141,16 @@ final class LastingFaults {
 
     private void began(Firing firing, Fault fault, Danger danger) {
         String id = firing.step().id();
+        Verb verb = firing.step().verb();
+        boolean isJudgedByRefusals =
+                verb instanceof MachineFault.DiskFull || verb instanceof MachineFault.SyncError;
+        if (verb instanceof MachineFault
+                && verb.outlivesProcess()
+                && !showsInPowerLoss(verb)
+                && !isJudgedByRefusals) {
+            long nowNanos = world.simulation().nowNanos();
+            atItsEnd(firing, () -> judgePauses(firing, nowNanos));
+        }
         lasting.put(id, new Lasting(firing, fault, danger));
         fault.onEnd(() -> ended(id));
         firing.step()
@@ -147,11 +158,29 @@ final class LastingFaults {
                 .ifPresent(nanos -> disruptions.endAfter(world.simulation(), nanos, fault::end));
     }
 
-    /** {@code heal}. */
+    /** A process feels nothing of a fault that comes and goes while it stands still. */
+    private void judgePauses(Firing firing, long sinceNanos) {
+        if (firing.nodes().stream()
+                .allMatch(node -> world.simulation().host(node).cpu().isPausedSince(sinceNanos))) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT,
+                    "it lay within a pause of " + String.join(", ", firing.nodes()));
+        }
+    }
+
+    /** {@code heal}: it is over when the nodes that it starts are up. */
     void heal(Remedy.Heal heal, Firing firing) {
         if (heal.stepId().isPresent()) {
+            List<DisruptedNode> before = world.clusters().nodes().stream()
+                    .map(node -> new DisruptedNode(node.location()))
+                    .toList();
             endNamed(heal.stepId().get(), firing);
-            firing.progress().complete();
+            selfEnded.awaitUp(
+                    before.stream()
+                            .filter(node -> !node.isKept() && node.machine().isRunning())
+                            .map(DisruptedNode::node)
+                            .toList(),
+                    firing.progress()::complete);
         } else {
             world.compareRows();
             endAll();

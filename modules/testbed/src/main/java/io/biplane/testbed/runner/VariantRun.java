@@ -198,7 +198,7 @@ final class VariantRun implements AutoCloseable {
         } catch (SetUpFailed failure) {
             return notSetUp(EarlyEnds.check(scenario, failure));
         } catch (RuntimeException | Error failure) {
-            return notSetUp(EarlyEnds.check(scenario, stop.hold(failure)));
+            return notSetUp(EarlyEnds.check(scenario, stop.hold(failure), world.clusters()));
         }
         return runFromZero(driver);
     }
@@ -261,7 +261,8 @@ final class VariantRun implements AutoCloseable {
         VariantOutcome.Seen seen =
                 new VariantOutcome.Seen(world, targets::nameOf, ticks, lanes, kept, explainer);
         return stop.crash()
-                .map(crash -> outcome.stopped(seen, EarlyEnds.check(scenario, crash)))
+                .map(crash ->
+                        outcome.stopped(seen, EarlyEnds.check(scenario, crash, world.clusters())))
                 .orElseGet(() -> outcome.result(seen, interrupted));
     }
 

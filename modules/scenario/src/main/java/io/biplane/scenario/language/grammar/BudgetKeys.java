@@ -19,7 +19,7 @@ public final class BudgetKeys {
             "false",
             "Whether a fault that nothing heals (wipe, damage_disk) waits while it would take the "
                     + "quorum from a range, by where the replicas are then. Copies on nodes that are "
-                    + "down or cut off do not count.");
+                    + "down or cut off do not count. A decommission waits while it could move a quorum to such disks.");
     public static final SchemaKey<Integer> MAX_UNAVAILABLE = optional(
             "max_unavailable",
             Quantities.count("node-count", 1, 300),

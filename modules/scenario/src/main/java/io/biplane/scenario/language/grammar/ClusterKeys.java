@@ -147,7 +147,7 @@ public final class ClusterKeys {
             ScalarType.oneOf(
                     "storage-engine", "storage engine", Names.wordsOf(StorageSpec.Engine.values())),
             "chronicle",
-            "Engine that keeps each node's versions: chronicle (Chronicle Map) or heap.");
+            "Engine that keeps each node's versions: chronicle (Chronicle Map; about 2 GB a node, beyond which the run stops) or heap.");
 
     public static final SchemaKey<Long> CACHE = defaulted(
             "cache",

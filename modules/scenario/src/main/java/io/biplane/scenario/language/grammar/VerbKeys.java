@@ -214,7 +214,7 @@ public final class VerbKeys {
     public static final SchemaKey<String> STEP = optional(
             "step",
             Names.STEP_ID,
-            "Id of the step whose fault ends; nodes that it has killed or stopped start. By default all that is named above ends, and killed nodes stay down.");
+            "Id of the step whose fault ends; nodes that it has killed or stopped start, and the heal is over when they are up. By default all that is named above ends, and killed nodes stay down.");
     public static final VerbShape HEAL = VerbShape.withShorthand(
             Remedy.Heal.FACTS,
             "Ends faults of network, disk, processor and clock, and pauses.",
@@ -298,7 +298,7 @@ public final class VerbKeys {
             TO_NODE);
     public static final VerbShape TRANSFER_LEADERSHIP = VerbShape.of(
             AdminVerb.TransferLeadership.FACTS,
-            "Asks a Raft leader to hand leadership to another node; the lease stays.",
+            "Asks a Raft leader to hand leadership to another node; the lease stays. Leadership follows the lease, so a leader that has it refuses.",
             RANGE,
             TO_NODE);
 

@@ -1,9 +1,11 @@
 package io.biplane.testbed.runner.budget;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -15,6 +17,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
+import io.biplane.testbed.runner.step.StepEffects;
 
 import java.util.Comparator;
 import java.util.List;
@@ -87,6 +90,9 @@ public final class BudgetGuard {
     private Optional<String> objection(
             TimelineStep step, List<List<String>> sides, long atNanos, SimCluster cluster) {
         Verb verb = step.verb();
+        if (budget.isRecoverable() && verb instanceof AdminVerb.Decommission leave) {
+            return ontoBadDisks(leave, sides.get(0), cluster);
+        }
         boolean forgets = forgets(verb, sides);
         boolean isDiskSafe = !budget.isRecoverable() || !(forgets || isForGood(verb));
         if (isDiskSafe && budget.unavailableMax().isEmpty()) {
@@ -114,6 +120,35 @@ public final class BudgetGuard {
         Copies copies = new Copies(cluster, without, forgets);
         return tooMany(taken, unavailable, cluster)
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, copies, cluster));
+    }
+
+    /** The allocator knows of no damage, so any node that stays may get the replicas that move. */
+    private Optional<String> ontoBadDisks(
+            AdminVerb.Decommission verb, List<String> names, SimCluster cluster) {
+        List<NodeId> leaving = cluster.nodes().stream()
+                .filter(node -> names.contains(node.name()))
+                .flatMap(node -> StepEffects.leaving(verb, node).stream())
+                .toList();
+        List<SimNode> bad = Availability.members(cluster).stream()
+                .filter(node -> node.id().filter(id -> !leaving.contains(id)).isPresent())
+                .filter(node -> Copies.isOnBadDisk(node, cluster))
+                .toList();
+        return cluster.ranges().stream()
+                .filter(range -> mayLoseQuorum(range, leaving, bad))
+                .findFirst()
+                .map(range -> "half or more of the copies of "
+                        + rangeNames.apply(cluster.fullName(range.id().toString()))
+                        + " could come to lie on the bad disks of "
+                        + String.join(", ", bad.stream().map(SimNode::name).toList()));
+    }
+
+    private static boolean mayLoseQuorum(
+            RangeDescriptor range, List<NodeId> leaving, List<SimNode> bad) {
+        long there = bad.stream()
+                .filter(node -> node.id().filter(range::isOn).isPresent())
+                .count();
+        long coming = Math.min(leaving.stream().filter(range::isOn).count(), bad.size() - there);
+        return coming > 0 && 2 * (there + coming) >= range.replicas().size();
     }
 
     /** Who moves to a machine that loses its syncs is no better off than who is there already. */

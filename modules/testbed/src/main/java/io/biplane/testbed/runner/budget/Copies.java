@@ -4,6 +4,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor.Type;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
 
 import java.util.List;
 import java.util.Set;
@@ -31,11 +32,16 @@ record Copies(SimCluster cluster, Set<String> without, boolean areCaughtUp) {
     /** A node whose machine another one has taken lost its disk. */
     boolean isGood(RangeDescriptor range, ReplicaDescriptor replica) {
         return cluster.nodeOf(replica.node())
-                        .filter(node -> !without.contains(node.name())
-                                && !node.location().isDamaged())
+                        .filter(node ->
+                                !without.contains(node.name()) && !isOnBadDisk(node, cluster))
                         .isPresent()
-                && !cluster.invariants().isDiskDistrusted(replica.node())
                 && (!areCaughtUp
                         || cluster.invariants().holdsAllCommitted(range.id(), replica.replicaId()));
+    }
+
+    /** Whether a record of a node is damaged, or it has lost syncs; it may still serve. */
+    static boolean isOnBadDisk(SimNode node, SimCluster cluster) {
+        return node.location().isDamaged()
+                || node.id().filter(cluster.invariants()::isDiskDistrusted).isPresent();
     }
 }

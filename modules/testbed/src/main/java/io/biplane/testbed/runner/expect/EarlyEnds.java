@@ -3,11 +3,14 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.client.SetUpFailed;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,7 +33,7 @@ public final class EarlyEnds {
     }
 
     /** An invariant, or code that threw. */
-    public static CheckResult check(Scenario scenario, RunCrashed crash) {
+    public static CheckResult check(Scenario scenario, RunCrashed crash, SimClusters clusters) {
         String signature = crash.kind() == CheckResult.Kind.INVARIANT
                 ? crash.getMessage()
                 : FailureClass.ofException(crash.origin()).name();
@@ -42,11 +45,23 @@ public final class EarlyEnds {
                 crash.kind().name().toLowerCase(Locale.ROOT),
                 crash.kind(),
                 Outcome.BROKEN,
-                who + crash.getMessage() + " (" + where + ")",
+                who + crash.getMessage() + " (" + where + forgotten(crash, clusters) + ")",
                 crash.atNanos(),
                 Optional.empty(),
                 signature,
                 position(scenario));
+    }
+
+    /** Who reads of a broken invariant looks for a bug, unless told that Raft's premise is gone. */
+    private static String forgotten(RunCrashed crash, SimClusters clusters) {
+        List<String> names = clusters.machines().stream()
+                .filter(machine -> machine.location().hasForgotten())
+                .map(SimNode::name)
+                .toList();
+        return names.isEmpty() || crash.kind() != CheckResult.Kind.INVARIANT
+                ? ""
+                : "; " + String.join(", ", names)
+                        + " had lost synced writes, which Raft need not survive";
     }
 
     private static SourcePosition position(Scenario scenario) {

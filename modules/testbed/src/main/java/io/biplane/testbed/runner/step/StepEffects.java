@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.step;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.scenario.model.LoadSpec;
@@ -74,6 +75,12 @@ public final class StepEffects {
         if (verb instanceof MachineFault.LoseCores && node.host().cpu().cores() == 1) {
             return Optional.of(node.name() + " has one core, which stays");
         }
+        if (verb instanceof ProcessVerb.UpgradeBinary upgrade) {
+            return withBinary(upgrade.version(), node);
+        }
+        if (verb instanceof ProcessVerb.Rollback rollback) {
+            return withBinary(rollback.version(), node);
+        }
         if (verb instanceof ProcessVerb.AddNode) {
             return when(node.isRunning(), node.name() + " runs already");
         }
@@ -91,6 +98,12 @@ public final class StepEffects {
             return when(!clusters.nodes().contains(node), node.name() + " has no node");
         }
         return verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
+    }
+
+    private static Optional<String> withBinary(ClusterVersion version, SimNode node) {
+        return when(
+                node.isRunning() && node.binary().equals(version),
+                node.name() + " has " + version + " already");
     }
 
     private static Optional<String> withoutProcess(SimNode node, Predicate<SimNode> runs) {
