@@ -15,7 +15,7 @@ public final class Location {
 
     private SimNode machine;
     private int drainCount;
-    private int startCount;
+    private int damagedStartCount;
 
     private enum Harm {
         DAMAGED,
@@ -81,11 +81,11 @@ public final class Location {
     }
 
     void started() {
-        startCount++;
+        damagedStartCount += isDamaged() ? 1 : 0;
     }
 
-    /** How many processes were started on that disk. */
-    public int startCount() {
-        return startCount;
+    /** How many processes were started on that disk while it {@link #isDamaged}. */
+    public int damagedStartCount() {
+        return damagedStartCount;
     }
 }

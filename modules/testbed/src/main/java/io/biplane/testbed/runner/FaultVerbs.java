@@ -212,8 +212,10 @@ final class FaultVerbs {
     void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
         Latency own = world.scenario().environment().disk().sync();
         if (slow.sync().meanNanos() <= own.meanNanos()) {
-            firing.missed(
-                    StepOutcome.Ending.NO_EFFECT, "its 'sync' is no longer than the disk's own");
+            firing.nodes()
+                    .forEach(node -> firing.missed(
+                            StepOutcome.Ending.NO_EFFECT,
+                            "the disk of " + node + " takes as long without it, or longer"));
         }
         onDisks(new HostFault.SlowDisk(slow.sync()), firing);
     }
@@ -295,14 +297,14 @@ final class FaultVerbs {
     private void damaged(SimNode node, NodeVolume where, Firing firing) {
         Location disk = node.location();
         disk.damaged();
-        int startsBefore = disk.startCount();
+        int startsBefore = disk.damagedStartCount();
         lasting.atItsEnd(firing, () -> {
             if (where != NodeVolume.ROWS
-                    && disk.startCount() == startsBefore
+                    && disk.damagedStartCount() == startsBefore
                     && !disk.machine().hasMetDamage()) {
                 firing.missed(
                         StepOutcome.Ending.NO_EFFECT,
-                        node.name() + " was not started again, and has not read it");
+                        node.name() + " was not started on that disk again, and has not read it");
             }
         });
     }

@@ -13,6 +13,7 @@ import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.Starts;
 
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ final class LastingFaults {
     private final World world;
     private final SelfEnded selfEnded;
     private final Disruptions disruptions;
+    private final Starts starts;
+    private final Waiting waiting;
     /** By step id. */
     private final Map<String, Lasting> lasting = new TreeMap<>();
 
@@ -57,7 +60,14 @@ final class LastingFaults {
         }
     }
 
-    LastingFaults(World world, SelfEnded selfEnded, Disruptions disruptions) {
+    LastingFaults(
+            World world,
+            SelfEnded selfEnded,
+            Disruptions disruptions,
+            Starts starts,
+            Waiting waiting) {
+        this.starts = starts;
+        this.waiting = waiting;
         this.world = world;
         this.selfEnded = selfEnded;
         this.disruptions = disruptions;
@@ -162,25 +172,16 @@ final class LastingFaults {
     private void judgePauses(Firing firing, long sinceNanos) {
         if (firing.nodes().stream()
                 .allMatch(node -> world.simulation().host(node).cpu().isPausedSince(sinceNanos))) {
-            firing.missed(
-                    StepOutcome.Ending.NO_EFFECT,
-                    "it lay within a pause of " + String.join(", ", firing.nodes()));
+            firing.nodes()
+                    .forEach(node -> firing.missed(
+                            StepOutcome.Ending.NO_EFFECT, "it lay within a pause of " + node));
         }
     }
 
     /** {@code heal}: it is over when the nodes that it starts are up. */
     void heal(Remedy.Heal heal, Firing firing) {
         if (heal.stepId().isPresent()) {
-            List<DisruptedNode> before = world.clusters().nodes().stream()
-                    .map(node -> new DisruptedNode(node.location()))
-                    .toList();
-            endNamed(heal.stepId().get(), firing);
-            selfEnded.awaitUp(
-                    before.stream()
-                            .filter(node -> !node.isKept() && node.machine().isRunning())
-                            .map(DisruptedNode::node)
-                            .toList(),
-                    firing.progress()::complete);
+            healNamed(heal.stepId().get(), firing);
         } else {
             world.compareRows();
             endAll();
@@ -190,6 +191,36 @@ final class LastingFaults {
                     firing.progress(),
                     firing.progress()::complete);
         }
+    }
+
+    private void healNamed(String idOrGroup, Firing firing) {
+        List<String> own = disruptions.kept(step -> step.isCalled(idOrGroup));
+        List<DisruptedNode> before = world.clusters().nodes().stream()
+                .map(node -> new DisruptedNode(node.location()))
+                .toList();
+        endNamed(idOrGroup, firing);
+        // A drain cannot be taken back half-way: its node is started behind it.
+        List<DisruptedNode> due = before.stream()
+                .filter(node -> !node.isKept()
+                        || own.contains(node.machine().name()) && node.machine().isAskedToDrain())
+                .toList();
+        waiting.until(
+                () -> due.stream()
+                        .noneMatch(node ->
+                                node.isKept() && node.machine().endedItself().isEmpty()),
+                () -> waiting.until(
+                        starts.areOverOrHindered(
+                                due.stream().map(DisruptedNode::node).toList(),
+                                this::hinderedWithoutEnd),
+                        firing.progress()::complete));
+    }
+
+    /** What would end these faults may wait for the step that asks. */
+    private Set<String> hinderedWithoutEnd() {
+        Predicate<TimelineStep> hasNoEnd = step -> step.forNanos().isEmpty();
+        Set<String> machines = new TreeSet<>(hindered(hasNoEnd));
+        machines.addAll(disruptions.kept(hasNoEnd));
+        return machines;
     }
 
     /** Names of the machines that are under a fault which is felt now, and of one of some steps. */
@@ -296,6 +327,8 @@ final class LastingFaults {
     /** Ends every lasting fault; it is calm until the next one. */
     void endAll() {
         world.simulation().calm(true);
+        // First: a fault that lay within a pause has not outlasted it.
+        List.copyOf(lasting.keySet()).forEach(this::judge);
         List.copyOf(lasting.values()).forEach(fault -> fault.fault().end());
     }
 

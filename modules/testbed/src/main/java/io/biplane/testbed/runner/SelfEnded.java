@@ -3,7 +3,6 @@ package io.biplane.testbed.runner;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.settings.kv.ClockLimits;
-import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.ArrayList;
@@ -93,20 +92,15 @@ final class SelfEnded {
 
     /** Starts them; goes on once each serves, or has ended again. */
     void bringBack(List<SimNode> ended, String why, VerbExecutor.Progress progress, Runnable next) {
+        if (ended.isEmpty()) {
+            next.run();
+            return;
+        }
         for (SimNode node : ended) {
             progress.note(node.name() + " is started again: " + why);
             node.boot();
         }
-        awaitUp(ended.stream().map(SimNode::location).toList(), next);
-    }
-
-    /** Goes on once each serves or will not; at once if there is none. */
-    void awaitUp(List<Location> started, Runnable next) {
-        if (started.isEmpty()) {
-            next.run();
-        } else {
-            nodes.awaitUp(started, next);
-        }
+        nodes.awaitUp(ended.stream().map(SimNode::location).toList(), next);
     }
 
     /** For a note; empty unless the change says that a node ends itself. */

@@ -147,7 +147,8 @@ final class VerbExecutor {
         Starts starts =
                 new Starts(world.clusters(), world.simulation()::nowNanos, this::underFaults);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, starts, () -> isOver);
-        this.lasting = new LastingFaults(world, new SelfEnded(world, nodes), disruptions);
+        this.lasting =
+                new LastingFaults(world, new SelfEnded(world, nodes), disruptions, starts, waiting);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(

@@ -122,7 +122,10 @@ public final class BudgetGuard {
                 .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, copies, cluster));
     }
 
-    /** The allocator knows of no damage, so any node that stays may get the replicas that move. */
+    /**
+     * The allocator knows of no damage, so any node that stays and can run may get the replicas
+     * that move.
+     */
     private Optional<String> ontoBadDisks(
             AdminVerb.Decommission verb, List<String> names, SimCluster cluster) {
         List<NodeId> leaving = cluster.nodes().stream()
@@ -147,7 +150,10 @@ public final class BudgetGuard {
         long there = bad.stream()
                 .filter(node -> node.id().filter(range::isOn).isPresent())
                 .count();
-        long coming = Math.min(leaving.stream().filter(range::isOn).count(), bad.size() - there);
+        long open = bad.stream()
+                .filter(node -> node.id().filter(range::isOn).isEmpty() && !node.hasMetDamage())
+                .count();
+        long coming = Math.min(leaving.stream().filter(range::isOn).count(), open);
         return coming > 0 && 2 * (there + coming) >= range.replicas().size();
     }
 

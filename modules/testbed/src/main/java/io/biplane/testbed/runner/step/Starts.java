@@ -52,6 +52,21 @@ public record Starts(
         };
     }
 
+    /**
+     * The same, but not for a node that another step ends, or that some faults hinder.
+     *
+     * @param faulty names of the machines that are under those
+     */
+    public BooleanSupplier areOverOrHindered(List<Location> nodes, Supplier<Set<String>> faulty) {
+        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
+        BooleanSupplier areOver = areOver(nodes);
+        return () -> areOver.getAsBoolean()
+                || started.stream()
+                        .allMatch(one -> isSettled(one)
+                                || !one.machine().isRunning()
+                                || isHindered(one.machine(), faulty.get()));
+    }
+
     private static boolean isSettled(DisruptedNode one) {
         return one.machine().isReady()
                 || one.machine().refusal().isPresent()

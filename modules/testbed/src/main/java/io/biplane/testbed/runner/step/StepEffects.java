@@ -13,6 +13,7 @@ import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
@@ -100,9 +101,10 @@ public final class StepEffects {
         return verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
     }
 
+    /** One that drains may be about to get another binary. */
     private static Optional<String> withBinary(ClusterVersion version, SimNode node) {
         return when(
-                node.isRunning() && node.binary().equals(version),
+                node.isRunning() && !node.isAskedToDrain() && node.binary().equals(version),
                 node.name() + " has " + version + " already");
     }
 
@@ -183,7 +185,9 @@ public final class StepEffects {
                 }
                 Optional<String> why = idle(verb, clusters.node(name), runs);
                 idleCount += why.isPresent() ? 1 : 0;
+                // A roll may name the node that has gone first.
                 if (!(verb instanceof NetworkFault)
+                        && verb.effect() != VerbFacts.Effect.REPLACES
                         && isNamed(name, verb.sides().get(i))) {
                     why.ifPresent(own::add);
                 }
