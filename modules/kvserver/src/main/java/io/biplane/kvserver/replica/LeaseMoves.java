@@ -349,9 +349,17 @@ final class LeaseMoves {
             refuse(to, "the lease is here and goes first");
         } else if (obstacle.isPresent()) {
             refuse(to, obstacle.get());
+        } else if (hasLetLapse(to)) {
+            refuse(to, to + " has let its lease run out");
         } else {
             order(to);
         }
+    }
+
+    /** Such a node may not take leadership either, and each order stops the next lease. */
+    private boolean hasLetLapse(NodeId node) {
+        return leasing.lease().filter(lease -> lease.holder().equals(node)).isPresent()
+                && leasing.status() != LeaseStatus.VALID;
     }
 
     private void order(NodeId to) {

@@ -81,6 +81,23 @@ final class Leasing {
         return isMine(lease) && !isGivenUp(lease);
     }
 
+    /**
+     * Whether a lease that this follower {@link #holds} is over. One that the leader does not reach
+     * never hears of the next.
+     */
+    boolean isOverForFollower() {
+        Lease lease = lease().orElseThrow();
+        return switch (lease.kind()) {
+            case EXPIRATION -> status() == LeaseStatus.EXPIRED;
+            case EPOCH ->
+                view().liveness()
+                        .record(lease.holder())
+                        .filter(own -> own.epoch() > lease.epoch())
+                        .isPresent();
+            case LEADER -> true;
+        };
+    }
+
     private boolean isMine(Lease lease) {
         return lease.holder().equals(context.self());
     }

@@ -274,8 +274,8 @@ final class MemberChanger {
     }
 
     /**
-     * A member that will be a voter, holds the log, is live and does not drain gets the lease;
-     * asked again at each look.
+     * A member that will be a voter, holds the log, is live and connected and does not drain gets
+     * the lease; asked again at each look.
      */
     private void makeWay(RangeDescriptor next) {
         next.replicas().stream()
@@ -283,6 +283,7 @@ final class MemberChanger {
                 .filter(replica -> lag.isSmall(replica, context.nowNanos()))
                 .map(ReplicaDescriptor::node)
                 .filter(node -> context.isLive(node) && !context.isDraining(node))
+                .filter(context.node().ports().isConnected())
                 .findFirst()
                 .ifPresent(host::handOverLease);
     }

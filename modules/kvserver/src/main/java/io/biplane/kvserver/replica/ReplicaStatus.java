@@ -30,7 +30,7 @@ public record ReplicaStatus(
      * @param isLeader whether this replica leads
      * @param isCandidate whether it has asked for votes and may lead at any moment
      * @param holdsLease whether the lease names this node and was not given up; says nothing of its
-     *     validity
+     *     validity, but of a follower that drains
      * @param isQuiesced whether the group sleeps
      * @param isHandingOver whether it has proposed to hand the lease to another, and does not know
      *     the outcome

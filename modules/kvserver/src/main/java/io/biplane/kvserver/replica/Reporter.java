@@ -148,7 +148,7 @@ final class Reporter {
                 || part.isCandidate() != isCandidate()
                         && (part.isCandidate() || context.isDraining(context.self()))
                 || part.isQuiesced() != group.core().isQuiesced()
-                || part.holdsLease() != leasing.holds()
+                || part.holdsLease() != holdsLease()
                 || part.isHandingOver() != leasing.isHandingOver()
                 || !part.leader().equals(group.leaderNode())
                 || sequence(last.lease()) != sequence(leasing.lease())
@@ -156,6 +156,14 @@ final class Reporter {
                 || last.descriptor().isPresent()
                         && last.descriptor().get().generation()
                                 != group.state().get().descriptor().generation();
+    }
+
+    /** A drain waits for no lease that is over. Source: CockroachDB {@code Store.SetDraining}. */
+    private boolean holdsLease() {
+        return leasing.holds()
+                && (group.core().isLeader()
+                        || !context.isDraining(context.self())
+                        || !leasing.isOverForFollower());
     }
 
     private boolean isCandidate() {
@@ -177,7 +185,7 @@ final class Reporter {
                         group.leaderNode(),
                         group.core().isLeader(),
                         isCandidate(),
-                        leasing.holds(),
+                        holdsLease(),
                         group.core().isQuiesced(),
                         leasing.isHandingOver()));
     }
