@@ -15,7 +15,8 @@ class VerbTableTest {
     void when_aVerbIsPermitted_then_theTableHasItsExecutor() {
         // Executors are made, none is asked: what they would act upon is not there.
         NodeVerbs nodes = new NodeVerbs(null, null, null, null, null, null);
-        LastingFaults lasting = new LastingFaults(null, new SelfEnded(null, nodes), null);
+        LastingFaults lasting =
+                new LastingFaults(null, new SelfEnded(null, nodes), null, null, null);
         VerbTable table = new VerbTable(
                 nodes,
                 new AdminVerbs(null, null, null, null),
