@@ -84,7 +84,8 @@ public class StoppedRunTest {
         String told = told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1");
 
         assertThat(told)
-                .containsPattern("invariant +DurableStaysDurable: .* \\(on n3, event \\d+\\),"
+                .containsPattern("invariant +DurableStaysDurable: .* \\(on n3, event \\d+;"
+                        + " n3 had lost synced writes, which Raft need not survive\\),"
                         + " first at 1\\.\\d+s")
                 .contains("FAILED", "what it expects is not judged", "  explain biplane explain ")
                 .doesNotContain("simulator failed", "raft_safety", "kv.p99", "virtual time");
