@@ -48,6 +48,15 @@ class ClassArchiveTest {
         return ended.text();
     }
 
+    /** With a short run to train on. */
+    private Unpacked unpacked() throws Exception {
+        Unpacked archive = Unpacked.into(
+                Files.createDirectory(folder.resolve("unpacked")),
+                Path.of(System.getProperty("biplane.archive")));
+        Training.shorten(archive.root());
+        return archive;
+    }
+
     private List<Path> made() throws IOException {
         try (Stream<Path> entries = Files.list(folder.resolve(".cache/biplane"))) {
             return entries.toList();
@@ -61,10 +70,7 @@ class ClassArchiveTest {
     @Test
     @Tag("slow")
     void when_theFolderMoves_then_theArchiveIsMadeAnewAndUsedAgain() throws Exception {
-        Unpacked first = Unpacked.into(
-                Files.createDirectory(folder.resolve("unpacked")),
-                Path.of(System.getProperty("biplane.archive")));
-        Training.shorten(first.root());
+        Unpacked first = unpacked();
         assertThat(start(first, "off")).contains(READ);
         assertThat(start(first, "wait")).contains(SHARED);
         Unpacked moved = new Unpacked(Files.move(first.root(), folder.resolve("elsewhere")));
@@ -81,10 +87,7 @@ class ClassArchiveTest {
     @Tag("nightly")
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void when_nothingIsSaid_then_theArchiveIsMadeBehindTheCommandForALaterStart() throws Exception {
-        Unpacked archive = Unpacked.into(
-                Files.createDirectory(folder.resolve("unpacked")),
-                Path.of(System.getProperty("biplane.archive")));
-        Training.shorten(archive.root());
+        Unpacked archive = unpacked();
         Path gate = folder.resolve("gate");
         Map<String, String> path = Map.of("PATH", System.getenv("PATH"));
         assertThat(Unpacked.run(folder, path, "mkfifo", gate.toString()).code()).isZero();
@@ -116,10 +119,7 @@ class ClassArchiveTest {
     @Test
     @Tag("nightly")
     void when_theUserHasChosenACollector_then_theArchiveIsMadeAllTheSame() throws Exception {
-        Unpacked archive = Unpacked.into(
-                Files.createDirectory(folder.resolve("unpacked")),
-                Path.of(System.getProperty("biplane.archive")));
-        Training.shorten(archive.root());
+        Unpacked archive = unpacked();
         assertThat(start(
                         archive,
                         Map.of(
