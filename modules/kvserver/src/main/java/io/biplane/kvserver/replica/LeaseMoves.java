@@ -310,7 +310,7 @@ final class LeaseMoves {
         }
         // However little it lacks, it would get none of it. Source: CockroachDB, whose transport
         // reports such a replica unreachable, which Raft then only probes.
-        if (!context.node().ports().isConnected().test(to)) {
+        if (!context.isConnected(to)) {
             return Optional.of("there is no connection with " + to);
         }
         return Optional.empty();

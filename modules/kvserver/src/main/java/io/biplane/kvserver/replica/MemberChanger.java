@@ -283,7 +283,7 @@ final class MemberChanger {
                 .filter(replica -> lag.isSmall(replica, context.nowNanos()))
                 .map(ReplicaDescriptor::node)
                 .filter(node -> context.isLive(node) && !context.isDraining(node))
-                .filter(context.node().ports().isConnected())
+                .filter(context::isConnected)
                 .findFirst()
                 .ifPresent(host::handOverLease);
     }

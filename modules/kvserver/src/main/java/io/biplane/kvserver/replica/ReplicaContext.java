@@ -66,6 +66,11 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
                 .isLive(other, node().views().clock().peek());
     }
 
+    /** As far as this node knows: a connection ends some seconds after the last answer. */
+    boolean isConnected(NodeId other) {
+        return node.ports().isConnected().test(other);
+    }
+
     /** Whether a node's liveness record is known, and ran out so long ago or longer. */
     boolean hasExpired(NodeId other, long agoNanos) {
         Timestamp now = node().views().clock().peek();

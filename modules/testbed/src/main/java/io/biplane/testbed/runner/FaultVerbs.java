@@ -297,11 +297,12 @@ final class FaultVerbs {
     private void damaged(SimNode node, NodeVolume where, Firing firing) {
         Location disk = node.location();
         disk.damaged();
+        if (where == NodeVolume.ROWS) {
+            return;
+        }
         int startsBefore = disk.damagedStartCount();
         lasting.atItsEnd(firing, () -> {
-            if (where != NodeVolume.ROWS
-                    && disk.damagedStartCount() == startsBefore
-                    && !disk.machine().hasMetDamage()) {
+            if (disk.damagedStartCount() == startsBefore && !disk.machine().hasMetDamage()) {
                 firing.missed(
                         StepOutcome.Ending.NO_EFFECT,
                         node.name() + " was not started on that disk again, and has not read it");
