@@ -215,7 +215,7 @@ final class FaultVerbs {
             firing.nodes()
                     .forEach(node -> firing.missed(
                             StepOutcome.Ending.NO_EFFECT,
-                            "the disk of " + node + " takes as long without it, or longer"));
+                            "the disk of " + node + " is no slower for it on average"));
         }
         onDisks(new HostFault.SlowDisk(slow.sync()), firing);
     }

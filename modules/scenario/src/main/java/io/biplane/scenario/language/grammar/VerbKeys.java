@@ -214,7 +214,7 @@ public final class VerbKeys {
     public static final SchemaKey<String> STEP = optional(
             "step",
             Names.STEP_ID,
-            "Id of the step whose fault ends; nodes that it has killed or stopped start, and the heal is over when they are up. By default all that is named above ends, and killed nodes stay down.");
+            "Id of the step whose fault ends; nodes that it has killed or stopped start, and the heal is over when they are up, or when a fault without 'for' or another step keeps them from it. By default all that is named above ends, and killed nodes stay down.");
     public static final VerbShape HEAL = VerbShape.withShorthand(
             Remedy.Heal.FACTS,
             "Ends faults of network, disk, processor and clock, and pauses.",
