@@ -365,9 +365,9 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         }
 
         @Override
-        public void handOverLease(NodeId to) {
+        public void handOverLease(List<NodeId> candidates) {
             if (!leasing.isHandingOver()) {
-                transferLease(to);
+                leaseMoves.firstFit(candidates).ifPresent(ActiveReplica.this::transferLease);
             }
         }
     }

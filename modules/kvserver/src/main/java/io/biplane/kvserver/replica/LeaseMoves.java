@@ -281,10 +281,14 @@ final class LeaseMoves {
                 group.state().orElseThrow().descriptor().replicas();
         List<NodeId> nodes = replicas.stream().map(ReplicaDescriptor::node).toList();
         int own = nodes.indexOf(context.self());
-        return IntStream.range(1, nodes.size())
+        return firstFit(IntStream.range(1, nodes.size())
                 .mapToObj(i -> nodes.get((own + i) % nodes.size()))
-                .filter(node -> leaseObstacle(node).isEmpty())
-                .findFirst();
+                .toList());
+    }
+
+    /** The first of some nodes that could be given the lease. */
+    Optional<NodeId> firstFit(List<NodeId> candidates) {
+        return candidates.stream().filter(node -> leaseObstacle(node).isEmpty()).findFirst();
     }
 
     /** A node that drains may be gone at any moment, and says that it has nothing left. */

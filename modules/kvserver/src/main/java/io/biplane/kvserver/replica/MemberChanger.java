@@ -46,8 +46,8 @@ final class MemberChanger {
         /** Whether the lease in force is this node's, given up or not. */
         boolean isLeaseholder();
 
-        /** Begins to hand the lease over, unless that is under way. */
-        void handOverLease(NodeId to);
+        /** Begins to hand the lease to the first who may have it, unless that is under way. */
+        void handOverLease(List<NodeId> candidates);
     }
 
     /**
@@ -273,19 +273,12 @@ final class MemberChanger {
                 .isPresent();
     }
 
-    /**
-     * A member that will be a voter, holds the log, is live and connected and does not drain gets
-     * the lease; asked again at each look.
-     */
+    /** A member that will be a voter gets the lease; asked again at each look. */
     private void makeWay(RangeDescriptor next) {
-        next.replicas().stream()
+        host.handOverLease(next.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
-                .filter(replica -> lag.isSmall(replica, context.nowNanos()))
                 .map(ReplicaDescriptor::node)
-                .filter(node -> context.isLive(node) && !context.isDraining(node))
-                .filter(context::isConnected)
-                .findFirst()
-                .ifPresent(host::handOverLease);
+                .toList());
     }
 
     private void propose(RangeDescriptor next) {
