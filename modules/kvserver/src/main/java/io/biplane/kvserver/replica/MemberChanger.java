@@ -56,8 +56,8 @@ final class MemberChanger {
      */
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     /**
-     * A learner whose node is not live is waited for as long as a restart or a short cut takes. Our
-     * choice.
+     * A learner whose node is not live, or not reached, is waited for as long as a restart or a
+     * short cut takes. Our choice.
      */
     private static final long LEARNER_PATIENCE_NANOS = 30_000_000_000L;
 
@@ -89,6 +89,26 @@ final class MemberChanger {
     private boolean isAwaitingSupport;
 
     private final Patience patience = new Patience();
+
+    private final Contact contact = new Contact();
+
+    /** A node that this one is cut from stays live, as its heartbeats go other ways. */
+    private final class Contact {
+        /** When the learner's node was last seen connected, or the change began. */
+        private long atNanos;
+
+        void begin() {
+            atNanos = context.nowNanos();
+        }
+
+        boolean isLostWith(NodeId learner) {
+            if (context.isConnected(learner)) {
+                begin();
+            }
+            return context.nowNanos() - atNanos >= LEARNER_PATIENCE_NANOS
+                    || context.hasExpired(learner, LEARNER_PATIENCE_NANOS);
+        }
+    }
 
     /** When the change is given up. */
     private static final class Patience {
@@ -145,6 +165,7 @@ final class MemberChanger {
         } else {
             change = Optional.of(wanted);
             probe.forget();
+            contact.begin();
             isProposing = false;
             isAwaitingSupport = false;
             patience.begin(context.nowNanos());
@@ -201,8 +222,7 @@ final class MemberChanger {
                 && change.flatMap(Replica.ChangeReplicas::add)
                         .flatMap(node -> Members.on(now, node))
                         .filter(replica -> replica.type() == ReplicaDescriptor.Type.LEARNER)
-                        .filter(replica ->
-                                context.hasExpired(replica.node(), LEARNER_PATIENCE_NANOS))
+                        .filter(replica -> contact.isLostWith(replica.node()))
                         .isPresent();
     }
 

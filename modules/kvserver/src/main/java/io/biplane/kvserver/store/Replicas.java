@@ -62,9 +62,7 @@ final class Replicas {
                         notices,
                         snapshots,
                         sender,
-                        peer -> setup.cluster()
-                                .nodes()
-                                .isConnected(peer, setup.services().transport()),
+                        setup::isConnected,
                         setup.ports().liveness(),
                         setup.observer()));
     }

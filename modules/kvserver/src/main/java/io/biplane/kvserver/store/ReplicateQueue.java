@@ -123,7 +123,10 @@ final class ReplicateQueue implements StoreQueue {
         replicas.checkMemberships();
     }
 
-    /** Looks for the first range to repair and orders its repair. */
+    /**
+     * Looks for the first range to repair and orders its repair. One whose new replica is to be on
+     * a node without a connection comes behind all others (docs/decisions/0378).
+     */
     private void scan(long nowNanos) {
         pausedUntilNanos.values().removeIf(until -> until <= nowNanos);
         if (underWay.filter(order -> nowNanos - order.sinceNanos() < TURN_NANOS).isPresent()) {
@@ -139,6 +142,7 @@ final class ReplicateQueue implements StoreQueue {
         inTurn.removeAll(overdue);
         inTurn.addAll(overdue);
         LivenessView liveness = setup.views().liveness().current();
+        Optional<Runnable> outOfReach = Optional.empty();
         for (RangeId range : inTurn) {
             Hosted hosted = replicas.byRange().get(range);
             if (!hosted.holdsLease()
@@ -148,17 +152,24 @@ final class ReplicateQueue implements StoreQueue {
                 continue;
             }
             Optional<Replica.ChangeReplicas> repair = repair(hosted.descriptor().get(), liveness);
-            if (repair.isPresent()) {
-                underWay = Optional.of(new Order(range, nowNanos));
-                repair.get()
-                        .add()
-                        .ifPresent(node -> tried.computeIfAbsent(range, first -> new ArrayList<>())
-                                .add(node));
-                hosted.ref().tell(repair.get());
+            if (repair.isEmpty()) {
+                tried.remove(range);
+            } else if (repair.get().add().map(setup::isConnected).orElse(true)) {
+                order(range, repair.get(), nowNanos);
                 return;
+            } else if (outOfReach.isEmpty()) {
+                outOfReach = Optional.of(() -> order(range, repair.get(), nowNanos));
             }
-            tried.remove(range);
         }
+        outOfReach.ifPresent(Runnable::run);
+    }
+
+    private void order(RangeId range, Replica.ChangeReplicas repair, long nowNanos) {
+        underWay = Optional.of(new Order(range, nowNanos));
+        repair.add()
+                .ifPresent(node ->
+                        tried.computeIfAbsent(range, first -> new ArrayList<>()).add(node));
+        replicas.byRange().get(range).ref().tell(repair);
     }
 
     private Optional<Replica.ChangeReplicas> repair(
@@ -208,7 +219,8 @@ final class ReplicateQueue implements StoreQueue {
 
     /**
      * A living node without a replica: where it has the least in common with the others' places,
-     * then the one that was tried least, then the emptiest, then the lowest id.
+     * then one that this node has a connection with, then the one that was tried least, then the
+     * emptiest, then the lowest id.
      */
     private Optional<NodeId> target(
             RangeDescriptor descriptor,
@@ -229,6 +241,7 @@ final class ReplicateQueue implements StoreQueue {
                 continue;
             }
             long score = (place(node).tiersSharedWith(taken) << 48)
+                    + (setup.isConnected(node) ? 0 : 1L << 47)
                     + ((long) Collections.frequency(failed, node) << 24)
                     + counts.getOrDefault(node, 0);
             if (score < bestScore) {

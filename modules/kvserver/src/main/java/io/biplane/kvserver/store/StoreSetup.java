@@ -70,4 +70,8 @@ public record StoreSetup(
     Engine engine() {
         return machine.engine();
     }
+
+    boolean isConnected(NodeId peer) {
+        return cluster.nodes().isConnected(peer, services().transport());
+    }
 }
