@@ -40,7 +40,7 @@ public final class KvPort implements KvConnection {
     private final ActorRef<BatchAnswer> answers;
     private final TreeMap<Long, Promise<BatchReply>> pending = new TreeMap<>();
     private long lastRequestId;
-    private Promise<?> lastCommit = Promise.ready(true);
+    private int openCommits;
     /** Told the id of each batch as it is sent. */
     private Consumer<TxnId> onSend = batch -> {};
 
@@ -118,15 +118,19 @@ public final class KvPort implements KvConnection {
 
     /** Writes at a time the leaseholder chooses, if that is below {@code deadline}. */
     Promise<BatchReply> sendUntil(List<KvRequest> requests, Timestamp deadline) {
-        Promise<BatchReply> answer = send(new BatchRequest(
+        return send(new BatchRequest(
                 setup.tenant(),
                 setup.ids().nextTxn(),
                 Timestamp.ZERO,
                 Timestamp.ZERO,
                 requests,
                 deadline));
-        lastCommit = answer;
-        return answer;
+    }
+
+    /** A commit has begun for which schema changes wait, be it only to check its tables yet. */
+    void onCommit(Promise<?> outcome) {
+        openCommits++;
+        outcome.onComplete(known -> openCommits--);
     }
 
     private Promise<BatchReply> send(BatchRequest batch) {
@@ -146,9 +150,9 @@ public final class KvPort implements KvConnection {
         promise.complete(answer.reply());
     }
 
-    /** Whether the last commit of a transaction has no answer yet. */
+    /** Whether the commit of a transaction has no outcome yet. */
     public boolean isCommitting() {
-        return !lastCommit.isComplete();
+        return openCommits > 0;
     }
 
     /** Requests without an answer yet. */

@@ -210,6 +210,7 @@ final class OptimisticTransaction implements KvTransaction {
             }
             return writes.isEmpty() ? commitReads() : commitWrites(lease.expiration());
         });
+        port.onCommit(result);
         result.onComplete(outcome -> {
             if (!(outcome instanceof Promise.Failure<CommitResult> failure)
                     || failure.error().state() != SqlState.STATEMENT_COMPLETION_UNKNOWN) {

@@ -230,6 +230,18 @@ class DescriptorLeasesTest {
         assertThat(seconds(changer, "CREATE INDEX by_v ON t (v)")).isLessThan(1);
     }
 
+    @Test
+    void when_aClientHangsUpWhileItsCommitChecksAnOldTable_then_nothingIsHeldUp() {
+        seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'a')");
+        seconds(changer, "CREATE INDEX by_v ON t (v)");
+        user.send("COMMIT");
+        test.runFor(0.0005);
+        user.close();
+        test.runFor(1);
+
+        assertThat(seconds(changer, "DROP INDEX by_v")).isLessThan(1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void when_aChangeTimesOutWhileItWaits_then_itGoesOnInTheBackground(boolean hangsUp) {
