@@ -345,7 +345,7 @@ final class NodeVerbs {
                 boot(node.machine(), Optional.of(version), firing, next);
             } else {
                 Each again = (machine, done) -> replaceBinary(node, version, firing, next);
-                waiting.until(() -> node.machine().isReady() || isOver.getAsBoolean(), () -> {
+                waiting.until(() -> taken.isBackOrShutOut() || isOver.getAsBoolean(), () -> {
                     if (!isOver.getAsBoolean()) {
                         withinBudget(List.of(node), firing, again);
                     }

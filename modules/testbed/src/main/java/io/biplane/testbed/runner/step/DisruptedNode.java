@@ -31,4 +31,9 @@ public record DisruptedNode(Location node, BooleanSupplier isTakenOver, int drai
                 && !machine().isReady()
                 && machine().refusal().isEmpty();
     }
+
+    /** Whether it serves again, or never will as it is: it has left, or its start is refused. */
+    public boolean isBackOrShutOut() {
+        return machine().isReady() || !node.isMember() || machine().refusal().isPresent();
+    }
 }

@@ -50,7 +50,8 @@ public record VariantStatistics(
      * A check or a threshold over seeds.
      *
      * @param name as written
-     * @param total seeds with which it was judged
+     * @param total seeds with which it was judged; all, of a check that none is told to hold, as
+     *     those of steps and invariants are told only when they do not
      * @param broken seeds that broke it, ascending
      * @param unknown seeds with which it could not be decided, ascending
      * @param values what thresholds measured; unit and distribution
@@ -96,9 +97,11 @@ public record VariantStatistics(
         Map<String, Gathered> measures = new LinkedHashMap<>();
         Map<String, Gathered> checks = new LinkedHashMap<>();
         Map<String, Gathered> thresholds = new LinkedHashMap<>();
+        int seeds = 0;
         for (SeedRun run : runs) {
             for (SeedRun.Variant variant : run.variants()) {
                 if (variant.label().equals(label)) {
+                    seeds++;
                     variant.measures()
                             .forEach(measure ->
                                     of(measures, measure.name()).add(measure, run.seed()));
@@ -115,17 +118,18 @@ public record VariantStatistics(
                 measures.entrySet().stream()
                         .flatMap(entry -> entry.getValue().measure(entry.getKey()).stream())
                         .toList(),
-                expectations(checks),
-                expectations(thresholds));
+                expectations(checks, seeds),
+                expectations(thresholds, 0));
     }
 
     private static Gathered of(Map<String, Gathered> all, String name) {
         return all.computeIfAbsent(name, first -> new Gathered());
     }
 
-    private static List<OfExpectation> expectations(Map<String, Gathered> all) {
+    /** @param totalMin of one that no seed is told to hold */
+    private static List<OfExpectation> expectations(Map<String, Gathered> all, int totalMin) {
         return all.entrySet().stream()
-                .map(entry -> entry.getValue().expectation(entry.getKey()))
+                .map(entry -> entry.getValue().expectation(entry.getKey(), totalMin))
                 .toList();
     }
 
@@ -187,10 +191,10 @@ public record VariantStatistics(
                     : Optional.of(new OfMeasure(name, unit, new MeasureDistribution(points, good)));
         }
 
-        OfExpectation expectation(String name) {
+        OfExpectation expectation(String name, int totalMin) {
             return new OfExpectation(
                     name,
-                    outcomes.size(),
+                    Math.max(outcomes.size(), outcomes.containsValue(Outcome.HELD) ? 0 : totalMin),
                     seeds(Outcome.BROKEN),
                     seeds(Outcome.UNKNOWN),
                     points.isEmpty()

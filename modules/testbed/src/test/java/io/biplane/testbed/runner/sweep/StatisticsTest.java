@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.Measure.Good;
 import io.biplane.testbed.runner.sweep.MeasureDistribution.Point;
@@ -12,7 +15,9 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 
 /** Percentiles and intervals against values from elsewhere. */
 class StatisticsTest {
@@ -84,5 +89,30 @@ class StatisticsTest {
 
         assertThat(new MeasureDistribution(points, Good.SMALL).worst()).isEqualTo(new Point(5, 2));
         assertThat(new MeasureDistribution(points, Good.LARGE).worst()).isEqualTo(new Point(1, 4));
+    }
+
+    @Test
+    void aCheckThatIsToldOnlyWhenItBreaksIsOneOfAllSeeds() {
+        CheckResult refused = new CheckResult(
+                "step d",
+                CheckResult.Kind.STEP,
+                Outcome.BROKEN,
+                "refused",
+                OptionalLong.empty(),
+                Optional.empty(),
+                "",
+                new SourcePosition("f.yaml", 1, 1, ""));
+
+        VariantStatistics statistics = VariantStatistics.of(
+                "", List.of(run(1, List.of()), run(2, List.of(refused)), run(3, List.of())));
+
+        assertThat(statistics.checks().get(0).share()).isEqualTo(new Share(1, 3));
+    }
+
+    private static SeedRun run(long seed, List<CheckResult> checks) {
+        SeedRun.Ending ending = checks.isEmpty() ? SeedRun.Ending.PASSED : SeedRun.Ending.FAILED;
+        SeedRun.Variant variant =
+                new SeedRun.Variant("", ending, "", 0, List.of(), checks, List.of());
+        return new SeedRun(seed, ending, List.of(variant), "", List.of());
     }
 }
