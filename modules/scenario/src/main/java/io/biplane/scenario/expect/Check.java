@@ -74,7 +74,7 @@ public record Check(
                         + "replication; checked in every run with several clusters"),
         VERSION_ORDER(
                 false,
-                "no virtual cluster is ahead of the system's version, the skew stays within "
+                "no virtual cluster is ahead of the system's version, the skew of those that are served stays within "
                         + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active"),
         EFFECTIVE_SETTINGS(
                 false,
