@@ -184,6 +184,25 @@ public class StoppedRunTest {
     }
 
     @Test
+    void statistics_keep_the_variants_that_did_not_stop() throws Exception {
+        String file = file("dark", "horizon: 1200ms\ncompare: { load.kv.keys: [4, 5] }\n");
+        ScenarioEngine engine = breakingAfter(
+                300_700_000L,
+                scenario -> scenario.seed() == 2 && scenario.variant().label().endsWith("5"));
+
+        assertThat(told(engine, 1, "run", file, "--seeds=1..2", "--jobs=1", "--annotate=github"))
+                .contains("two leaders: broken with 1 of 2 runs");
+
+        assertThat(latest().resolve("seeds.tsv"))
+                .content()
+                .containsPattern("\n2\tkeys=4\t[A-Z]+\t\\w{16}\t")
+                .contains("\n2\tkeys=5\tFAILED\t\t");
+        assertThat(latest().resolve("summary.json"))
+                .content()
+                .contains("\"longest_outage_ns\" : null");
+    }
+
+    @Test
     @Tag("slow")
     void the_time_that_is_printed_can_be_asked_about_though_it_is_rounded_up() throws Exception {
         ScenarioEngine engine = breakingAfter(300_700_000L, scenario -> true);

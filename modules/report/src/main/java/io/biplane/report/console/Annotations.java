@@ -83,7 +83,10 @@ public final class Annotations {
         public void add(RunResult result) {
             for (VariantResult variant : result.variants()) {
                 Annotations ofVariant = new Annotations();
-                ofVariant.add(variant.findings().checks(), variant.findings().thresholds(), "");
+                ofVariant.add(
+                        variant.findings().checks(),
+                        variant.findings().thresholds(),
+                        named(variant.variant().label()));
                 ofVariant.found(1).forEach(found -> all.add(new Ranked(found, found.alone())));
             }
         }
@@ -139,22 +142,27 @@ public final class Annotations {
             String seed = "seed " + run.seed()
                     + sweep.header().flags()
                     + sweep.flagsOf(run.seed()) + ": ";
+            runs += run.isStopped()
+                    ? sweep.header().scenarios().size()
+                    : run.variants().size();
             if (run.isStopped()) {
-                runs++;
-                ofSweep.add(
-                        new Broken(
-                                Kind.CRASH,
-                                new SourcePosition(sweep.header().file(), 1, 1, ""),
-                                run.failures().get(0).toString()),
-                        seed + run.crash());
+                Broken stop = new Broken(
+                        Kind.CRASH,
+                        new SourcePosition(sweep.header().file(), 1, 1, ""),
+                        run.failures().get(0).toString());
+                ofSweep.add(stop, seed + run.crash());
+                // A seed tells one stop, however many of its variants have stopped.
+                ofSweep.judged.put(stop, sweep.runs().size());
             }
             for (SeedRun.Variant variant : run.variants()) {
-                runs++;
-                String label = variant.label().isEmpty() ? "" : variant.label() + ", ";
-                ofSweep.add(variant.checks(), variant.thresholds(), label + seed);
+                ofSweep.add(variant.checks(), variant.thresholds(), named(variant.label()) + seed);
             }
         }
         return ofSweep.found(runs);
+    }
+
+    private static String named(String variant) {
+        return variant.isEmpty() ? "" : variant + ", ";
     }
 
     private List<Found> found(int runs) {

@@ -113,7 +113,7 @@ public final class SweepConsole {
         }
     }
 
-    /** Such runs have no checks, bounds or measures: they are in none of the tables below. */
+    /** Such variants have no checks, bounds or measures: they are in none of the tables below. */
     private void stopped(List<OfExpectation> stops) {
         if (stops.isEmpty()) {
             return;

@@ -33,6 +33,9 @@ public final class MetricsReport implements ReportWriter {
     /** 2026-01-01T00:00:00Z. */
     private static final long ZERO_SECONDS = 1_767_225_600L;
 
+    private static final List<String> LIVE_STATES =
+            List.of("LIVE", "SUSPECT", "DRAINING", "DECOMMISSIONING");
+
     @Override
     public String format() {
         return "openmetrics";
@@ -147,12 +150,12 @@ public final class MetricsReport implements ReportWriter {
         }
 
         private void liveNodes() {
-            List<Lane> lanes = lanes(Lane.Kind.NODE);
+            List<Lane> lanes = lanes(Lane.Kind.LIVENESS);
             for (long at : lanes.isEmpty() ? List.<Long>of() : seconds()) {
                 long live = lanes.stream()
-                        .filter(lane -> valueAt(lane, at).equals("LIVE"))
+                        .filter(lane -> LIVE_STATES.contains(valueAt(lane, at)))
                         .count();
-                gauge("liveness_livenodes", "Nodes that serve.")
+                gauge("liveness_livenodes", "Nodes whose liveness records have not run out.")
                         .add(labels, String.valueOf(live), timestamp(at));
             }
         }

@@ -169,17 +169,25 @@ public record PastRun(
                         .text("verdict")
                         .toUpperCase(Locale.ROOT),
                 List.of(),
-                json.objects("variants").stream().map(PastRun::statistics).toList());
+                json.objects("variants").stream()
+                        .map(variant -> statistics(variant, json))
+                        .toList());
     }
 
-    /** Of each distribution its median and its ends stand for it. */
-    private static Variant statistics(JsonTree json) {
+    /**
+     * Of each distribution its median and its ends stand for it. Seeds that have stopped are in
+     * none of them, so each variant tells of those first.
+     */
+    private static Variant statistics(JsonTree json, JsonTree sweep) {
         List<Entry> entries = new ArrayList<>();
+        for (JsonTree stop : sweep.objects("stops")) {
+            entries.add(broken(Topic.CHECKS, "stopped by " + stop.text("name"), stop));
+        }
         for (JsonTree check : json.objects("checks")) {
-            entries.add(broken(Topic.CHECKS, check));
+            entries.add(broken(Topic.CHECKS, check.text("name"), check));
         }
         for (JsonTree threshold : json.objects("thresholds")) {
-            entries.add(broken(Topic.THRESHOLDS, threshold));
+            entries.add(broken(Topic.THRESHOLDS, threshold.text("name"), threshold));
             entries.addAll(distribution(Topic.THRESHOLDS, threshold));
         }
         json.objects("measures")
@@ -197,17 +205,18 @@ public record PastRun(
                 .toList();
     }
 
-    private static Entry broken(Topic topic, JsonTree expectation) {
+    /** Its value is the share, as sweeps need not have judged it equally often. */
+    private static Entry broken(Topic topic, String name, JsonTree expectation) {
         JsonTree share = expectation.object("broken");
         double count = share.number("count").orElse(0);
+        double total = share.number("of").orElse(0);
         int undecided = expectation.size("unknown_seeds");
         return new Entry(
                 topic,
-                expectation.text("name"),
-                "broken with " + number(count) + " of "
-                        + number(share.number("of").orElse(0))
+                name,
+                "broken with " + number(count) + " of " + number(total)
                         + (undecided == 0 ? "" : ", undecided with " + undecided),
-                OptionalDouble.of(count),
+                OptionalDouble.of(count / Math.max(1, total)),
                 count > 0 ? "broken" : undecided > 0 ? "unknown" : "held");
     }
 

@@ -36,13 +36,21 @@ final class SeedTable {
         names.forEach(name -> text.append('\t').append(Visible.line(name)));
         text.append('\n');
         for (SeedRun run : sweep.runs()) {
-            if (run.variants().isEmpty()) {
-                cells(text, run.seed(), "", run.ending().name(), "", "");
+            run.variants().forEach(variant -> row(text, run.seed(), variant, names));
+            for (String label : stopped(sweep, run)) {
+                cells(text, run.seed(), Visible.line(label), run.ending().name(), "", "");
                 text.append("\t".repeat(names.size())).append('\n');
             }
-            run.variants().forEach(variant -> row(text, run.seed(), variant, names));
         }
         return text.toString();
+    }
+
+    private static List<String> stopped(Sweep sweep, SeedRun run) {
+        return sweep.header().scenarios().stream()
+                .map(scenario -> scenario.variant().label())
+                .filter(label -> run.isStopped()
+                        && run.variants().stream().noneMatch(one -> one.label().equals(label)))
+                .toList();
     }
 
     private static void row(

@@ -75,8 +75,10 @@ final class SummaryJson {
         json.writeStartObject();
         if (run.isStopped()) {
             json.writeStringField("crash", run.crash());
+            json.writeNullField("longest_outage_ns");
+        } else {
+            number("longest_outage_ns", run.outageNanos());
         }
-        number("longest_outage_ns", run.outageNanos());
         json.writeStringField("replay", sweep.replayCommand(run.seed()));
         json.writeNumberField("seed", run.seed());
         json.writeStringField("verdict", word(run.ending()));

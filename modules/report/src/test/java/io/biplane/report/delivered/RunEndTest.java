@@ -62,6 +62,24 @@ final class RunEndTest {
     }
 
     @Test
+    void a_node_that_runs_and_is_cut_off_is_not_live(@TempDir Path own) throws Exception {
+        ScenarioFile file = ScenarioFile.parse("cut.yaml", """
+                scenario: cut off
+                horizon: 14s
+                clusters: { e: { nodes: 3, storage: heap } }
+                timeline: [{ at: 1s, isolate: follower(system.liveness) }]
+                """, Overrides.NONE);
+        WholeRun.of(file, 1, own, RunObserver.NONE);
+
+        var metrics = OpenMetricsReader.read(Files.readString(own.resolve("metrics.om")));
+
+        assertThat(metrics.get("liveness_livenodes{scenario=\"cut\",seed=\"1\"}"))
+                .extracting(point -> point.value().intValueExact())
+                .startsWith(3)
+                .endsWith(2);
+    }
+
+    @Test
     void the_histogram_log_has_what_was_answered_behind_the_horizon() throws Exception {
         long logged = 0;
         long endMillis = 0;

@@ -128,4 +128,27 @@ class ComparisonTest {
                 .extracting(entry -> entry.name() + " " + entry.text())
                 .containsExactly("east: reconnects 2", "west: reconnects 5");
     }
+
+    @Test
+    void sweepsAreComparedBySharesAndTellWhatHasStoppedSeeds() throws IOException {
+        Comparison comparison = Comparison.of(sweep("a", 2, 4, 0), sweep("b", 3, 6, 2));
+
+        assertThat(comparison.variants().get(0).differences())
+                .extracting(difference ->
+                        difference.second().orElseThrow().name() + " " + difference.changePercent())
+                .containsExactly(
+                        "stopped by two leaders Optional.empty", "kv.errors = 0 Optional[0.0]");
+    }
+
+    private PastRun sweep(String name, int broken, int of, int stopped) throws IOException {
+        Path own = Files.createDirectories(folder.resolve(name));
+        Files.writeString(
+                own.resolve("summary.json"),
+                String.format(java.util.Locale.ROOT, """
+                { "stops": [ { "name": "two leaders", "broken": { "count": %d, "of": 8 } } ],
+                  "variants": [ { "thresholds": [
+                    { "name": "kv.errors = 0", "broken": { "count": %d, "of": %d } } ] } ] }
+                """, stopped, broken, of));
+        return PastRun.read(own);
+    }
 }

@@ -3,9 +3,12 @@ package io.biplane.report.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.past.PastRun;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.SeedRun.Ending;
 import io.biplane.testbed.runner.sweep.Sweep;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /** What the files of many seeds say of runs that are made up. */
@@ -80,5 +85,29 @@ class SweepFilesTest {
 
     private static SeedRun.Variant variant(String label, Ending ending) {
         return new SeedRun.Variant(label, ending, "", 0, List.of(), List.of(), List.of());
+    }
+
+    @Test
+    void when_aBoundHasItsStepWithSomeSeedsOnly_then_itIsOneOfAllSeeds() throws Exception {
+        Threshold bound = ScenarioFile.parse(
+                        "a.yaml", TEXT + "expect: { overall: { kv.errors: 0 } }\n", Overrides.NONE)
+                .scenarios(1)
+                .get(0)
+                .thresholds()
+                .get(0);
+        write(2, List.of(run(1, bound, "", Outcome.UNKNOWN), run(2, bound, "s", Outcome.BROKEN)));
+
+        assertThat(PastRun.read(folder).variants().get(0).entries().values())
+                .filteredOn(entry -> !entry.text().isEmpty())
+                .extracting(entry -> entry.name() + ": " + entry.text())
+                .containsExactly("kv.errors = 0 (s): broken with 1 of 2, undecided with 1");
+    }
+
+    private static SeedRun run(long seed, Threshold bound, String step, Outcome outcome) {
+        ThresholdResult result = new ThresholdResult(
+                bound, step, outcome, "", OptionalDouble.empty(), 0, 0, OptionalLong.empty());
+        SeedRun.Variant variant = new SeedRun.Variant(
+                "clients=1", Ending.FAILED, "", 0, List.of(), List.of(), List.of(result));
+        return new SeedRun(seed, Ending.FAILED, List.of(variant), "", List.of());
     }
 }

@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What one seed's run came to, without what only its own report needs.
  *
- * @param variants in file order; empty when the run has stopped before its end
- * @param crash where and why it has, else empty
+ * @param variants in file order, without those that have stopped before their end
+ * @param crash where and why one has, else empty
  * @param failures what kinds of failure there were, each once, the worst first
  */
 public record SeedRun(
@@ -100,20 +101,29 @@ public record SeedRun(
                 Ending.of(result.verdict()),
                 variants,
                 "",
-                variants.stream()
-                        .flatMap(one -> FailureClass.of(one.checks(), one.thresholds()))
-                        .toList());
+                failures(variants).toList());
     }
 
-    /** Of a run that the simulator did not finish. */
+    private static Stream<FailureClass> failures(List<Variant> variants) {
+        return variants.stream().flatMap(one -> FailureClass.of(one.checks(), one.thresholds()));
+    }
+
+    /** Of a run of which the simulator did not finish a variant. */
     public static SeedRun of(long seed, RunCrashed crash) {
         String label = crash.variant().label();
+        List<Variant> others = crash.results().stream()
+                .filter(result -> result.verdict() != RunVerdict.INTERRUPTED)
+                .map(SeedRun::variant)
+                .filter(one ->
+                        one.checks().stream().noneMatch(check -> check.kind().endsRun()))
+                .toList();
         return new SeedRun(
                 seed,
                 crash.kind() == CheckResult.Kind.CRASH ? Ending.CRASHED : Ending.FAILED,
-                List.of(),
+                others,
                 (label.isEmpty() ? "" : label + " ") + crash.place() + ": " + crash.getMessage(),
-                List.of(FailureClass.of(crash)));
+                Stream.concat(Stream.of(FailureClass.of(crash)), failures(others))
+                        .toList());
     }
 
     /** Whether an invariant, or code that threw, has stopped it. */

@@ -90,8 +90,8 @@ public record Sweep(
     }
 
     /**
-     * What has stopped runs, the worst first. Such runs have no checks, bounds or measures, and are
-     * in no {@link #variants variant}.
+     * What has stopped runs, the worst first. A variant that has stopped has no checks, bounds or
+     * measures, and is not in {@link #variants}.
      */
     public List<VariantStatistics.OfExpectation> stops() {
         Map<FailureClass, List<Long>> byFailure = new TreeMap<>();

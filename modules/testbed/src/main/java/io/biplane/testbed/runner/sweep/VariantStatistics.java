@@ -8,11 +8,14 @@ import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * One variant over all seeds.
@@ -97,29 +100,39 @@ public record VariantStatistics(
         Map<String, Gathered> measures = new LinkedHashMap<>();
         Map<String, Gathered> checks = new LinkedHashMap<>();
         Map<String, Gathered> thresholds = new LinkedHashMap<>();
-        int seeds = 0;
-        for (SeedRun run : runs) {
-            for (SeedRun.Variant variant : run.variants()) {
-                if (variant.label().equals(label)) {
-                    seeds++;
-                    variant.measures()
-                            .forEach(measure ->
-                                    of(measures, measure.name()).add(measure, run.seed()));
-                    variant.checks()
-                            .forEach(check -> of(checks, check.name()).add(check, run.seed()));
-                    variant.thresholds()
-                            .forEach(threshold ->
-                                    of(thresholds, nameOf(threshold)).add(threshold, run.seed()));
-                }
+        Map<Long, SeedRun.Variant> bySeed = new LinkedHashMap<>();
+        runs.forEach(run -> run.variants().stream()
+                .filter(variant -> variant.label().equals(label))
+                .forEach(variant -> bySeed.put(run.seed(), variant)));
+        Map<String, Set<String>> namesByText = namesWithSteps(bySeed.values());
+        bySeed.forEach((seed, variant) -> {
+            variant.measures().forEach(measure -> of(measures, measure.name()).add(measure, seed));
+            variant.checks().forEach(check -> of(checks, check.name()).add(check, seed));
+            for (ThresholdResult bound : variant.thresholds()) {
+                // With a seed that gave it no step, it is undecided for those that others gave it.
+                Collection<String> names = namesByText.get(bound.threshold().text());
+                (bound.step().isEmpty() && names != null ? names : List.of(nameOf(bound)))
+                        .forEach(name -> of(thresholds, name).add(bound, seed));
             }
-        }
+        });
         return new VariantStatistics(
                 label,
                 measures.entrySet().stream()
                         .flatMap(entry -> entry.getValue().measure(entry.getKey()).stream())
                         .toList(),
-                expectations(checks, seeds),
+                expectations(checks, bySeed.size()),
                 expectations(thresholds, 0));
+    }
+
+    private static Map<String, Set<String>> namesWithSteps(Collection<SeedRun.Variant> variants) {
+        Map<String, Set<String>> names = new LinkedHashMap<>();
+        variants.stream()
+                .flatMap(variant -> variant.thresholds().stream())
+                .filter(bound -> !bound.step().isEmpty())
+                .forEach(bound -> names.computeIfAbsent(
+                                bound.threshold().text(), first -> new LinkedHashSet<>())
+                        .add(nameOf(bound)));
+        return names;
     }
 
     private static Gathered of(Map<String, Gathered> all, String name) {
