@@ -165,7 +165,7 @@ public final class SimCluster {
     /** What an operator installs on a new machine: it may join whatever version is active. */
     public ClusterVersion newestBinary() {
         ClusterVersion newest = config.version();
-        for (SimNode node : nodes.values()) {
+        for (SimNode node : Availability.members(this)) {
             newest = node.binary().isAtLeast(newest) ? node.binary() : newest;
         }
         return newest;

@@ -40,6 +40,9 @@ public final class VersionOrder {
     /** Virtual clusters with a service, as each machine's process knows it. */
     private final Map<String, Set<String>> served = new TreeMap<>();
 
+    /** Those of them whose service is being stopped. */
+    private final Map<String, List<String>> stopping = new TreeMap<>();
+
     /** Who had each name when a server last read its version; a name may be given again. */
     private final Map<String, TenantId> ids = new TreeMap<>();
 
@@ -110,23 +113,29 @@ public final class VersionOrder {
             if (event instanceof TraceEvent.Delivery delivery
                     && delivery.message() instanceof VirtualClusters.Control control
                     && isOurs.test(delivery.host())) {
-                read(delivery.host(), servedIn(control.state()));
+                ControlState state = control.state();
+                read(delivery.host(), named(state, mode -> mode != ServiceMode.NONE));
+                stopping.put(delivery.host(), named(state, mode -> mode == ServiceMode.STOPPING));
             }
         });
     }
 
-    private static List<String> servedIn(ControlState state) {
+    private static List<String> named(ControlState state, Predicate<ServiceMode> isMeant) {
         return state.tenants().values().stream()
-                .filter(tenant ->
-                        !tenant.id().isSystem() && tenant.serviceMode() != ServiceMode.NONE)
+                .filter(tenant -> !tenant.id().isSystem() && isMeant.test(tenant.serviceMode()))
                 .map(TenantRecord::name)
                 .toList();
     }
 
-    /** Whether a virtual cluster has a service, by the rows that a node has read last. */
+    /**
+     * Whether a virtual cluster has a service that is not being stopped, by the rows that a node
+     * has read last.
+     */
     public boolean hasService(String host, String virtualCluster) {
         return virtualCluster.equals(SYSTEM)
-                || served.containsKey(host) && served.get(host).contains(virtualCluster);
+                || served.containsKey(host)
+                        && served.get(host).contains(virtualCluster)
+                        && !stopping.getOrDefault(host, List.of()).contains(virtualCluster);
     }
 
     /** A node has read which virtual clusters are to be served; the system is none of them. */

@@ -33,6 +33,8 @@ import java.util.function.Consumer;
 
 /** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
 final class AdminVerbs {
+    /** An administrator waits so long for a node's answer before asking another. Our choice. */
+    private static final long ANSWER_NANOS = 10_000_000_000L;
     /**
      * What has not arrived by then came to nothing. Our choice: a hand-over takes two ways over the
      * network.
@@ -149,25 +151,41 @@ final class AdminVerbs {
             next.run();
             return;
         }
-        boolean[] isOver = {false};
-        Runnable once = () -> {
-            if (!isOver[0]) {
-                isOver[0] = true;
-                next.run();
-            }
-        };
-        machine.drain(DrainOptions.DEFAULT, outcome -> once.run());
+        Once end = new Once();
+        machine.drain(DrainOptions.DEFAULT, outcome -> end.run(next));
         BooleanSupplier isNotWaitedFor = () ->
-                isOver[0] || Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING;
-        world.simulation().after(DRAIN_NANOS, () -> waiting.until(isNotWaitedFor, once));
+                end.isOver || Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING;
+        world.simulation()
+                .after(DRAIN_NANOS, () -> waiting.until(isNotWaitedFor, () -> end.run(next)));
     }
 
+    /** A node that does not answer may be cut off or paused: then the next one is asked. */
     private void setMembership(
             SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
-        waiting.forOperatorsNode(
-                cluster,
-                again -> cluster.setMembership(
-                        node, membership, isStored -> (isStored ? stored : again).run()));
+        waiting.forOperatorsNode(cluster, again -> {
+            Optional<SimNode> asked = cluster.operatorsNode();
+            Once answer = new Once();
+            cluster.setMembership(
+                    node, membership, isStored -> answer.run(isStored ? stored : again));
+            BooleanSupplier isNotWaitedFor =
+                    () -> answer.isOver || !cluster.operatorsNode().equals(asked);
+            world.simulation()
+                    .after(
+                            ANSWER_NANOS,
+                            () -> waiting.until(isNotWaitedFor, () -> answer.run(again)));
+        });
+    }
+
+    /** Of an answer and the end of the wait for it, the first counts. */
+    private static final class Once {
+        private boolean isOver;
+
+        void run(Runnable next) {
+            if (!isOver) {
+                isOver = true;
+                next.run();
+            }
+        }
     }
 
     void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {
@@ -227,8 +245,8 @@ final class AdminVerbs {
     }
 
     /**
-     * Complete when the lease or leadership has arrived or was refused, at once when nobody could
-     * hand it over.
+     * Complete when the lease or leadership has arrived or was refused, or is not waited for any
+     * more.
      */
     private void move(RangeRef reference, Firing firing, HandOvers.What what, HandOver handOver) {
         VerbExecutor.Progress progress = firing.progress();
@@ -242,9 +260,8 @@ final class AdminVerbs {
             progress.complete();
         } else {
             String name = what == HandOvers.What.LEASE ? "the lease" : "leadership";
-            progress.awaits(
-                    StepOutcome.Ending.NO_EFFECT,
-                    name + " of " + reference + " did not go to " + to.name());
+            String absent = name + " of " + reference + " did not go to " + to.name();
+            progress.awaits(StepOutcome.Ending.NO_EFFECT, absent);
             handOvers.await(
                     what,
                     range.get().id(),
@@ -263,7 +280,17 @@ final class AdminVerbs {
                                     name + " of " + reference + " stays where it is: " + reason);
                             progress.complete();
                         }
+
+                        @Override
+                        public void givenUp(String when) {
+                            firing.missed(StepOutcome.Ending.NO_EFFECT, absent + " " + when);
+                            progress.complete();
+                        }
                     });
+            world.simulation()
+                    .after(
+                            ARRIVAL_NANOS,
+                            () -> handOvers.expire(world.simulation().nowNanos()));
             to.id()
                     .ifPresent(node ->
                             handOver.begin(range.get().cluster(), range.get().id(), node));

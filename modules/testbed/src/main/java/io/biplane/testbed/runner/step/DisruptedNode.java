@@ -26,14 +26,17 @@ public record DisruptedNode(Location node, BooleanSupplier isTakenOver, int drai
      * Whether its process, which was starting, has been drained before it served: it never will.
      */
     public boolean isDrainedEarly() {
-        return isKept()
+        return (isKept() || machine().isAskedToDrain())
                 && node.drainCount() > drainsBefore
                 && !machine().isReady()
                 && machine().refusal().isEmpty();
     }
 
-    /** Whether it serves again, or never will as it is: it has left, or its start is refused. */
+    /** Whether it serves again, or never will as it is: it has left, is drained, or refused. */
     public boolean isBackOrShutOut() {
-        return machine().isReady() || !node.isMember() || machine().refusal().isPresent();
+        return machine().isReady()
+                || !node.isMember()
+                || machine().isAskedToDrain()
+                || machine().refusal().isPresent();
     }
 }

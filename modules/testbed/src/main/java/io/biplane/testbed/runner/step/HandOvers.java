@@ -32,6 +32,9 @@ public final class HandOvers implements TraceListener {
 
         /** Whoever has it keeps it. */
         void refused(String reason);
+
+        /** @param when it had not come about, such as {@code in time} */
+        void givenUp(String when);
     }
 
     /**
@@ -49,13 +52,21 @@ public final class HandOvers implements TraceListener {
     }
 
     /**
-     * Tells the listener at the instant the node has it, or is refused it, unless that is after
-     * {@code untilNanos}, or after somebody asked for the same to go elsewhere, or again.
+     * Tells the listener at the instant the node has it, or is refused it; or when it is given up:
+     * by {@link #expire}, or as somebody asks for the same to go elsewhere, or again.
      */
     public void await(What what, RangeId range, SimNode to, long untilNanos, Listener listener) {
         String name = SimClusters.beside(to.name(), range);
-        awaited.removeIf(hope -> hope.what() == what && hope.name().equals(name));
+        List<Awaited> overtaken =
+                take(hope -> hope.what() == what && hope.name().equals(name));
         awaited.add(new Awaited(what, range, to, untilNanos, listener));
+        overtaken.forEach(hope -> hope.listener().givenUp("before another step asked for it"));
+    }
+
+    /** Gives up what was to arrive by now. */
+    public void expire(long nowNanos) {
+        take(hope -> hope.untilNanos() <= nowNanos)
+                .forEach(hope -> hope.listener().givenUp("in time"));
     }
 
     @Override
@@ -70,26 +81,21 @@ public final class HandOvers implements TraceListener {
             arrived(What.LEADERSHIP, elected.range(), changed);
         } else if (change instanceof KvServerChange.TransferRefused refused) {
             String name = SimClusters.beside(changed.host(), refused.range());
-            take(
-                            changed.atNanos(),
-                            hope -> hope.name().equals(name)
-                                    && hope.to().id().equals(Optional.of(refused.to())))
+            take(hope -> hope.name().equals(name)
+                            && hope.to().id().equals(Optional.of(refused.to())))
                     .forEach(hope -> hope.listener().refused(refused.reason()));
         }
     }
 
     private void arrived(What what, RangeId range, TraceEvent.StateChanged changed) {
-        take(
-                        changed.atNanos(),
-                        hope -> hope.what() == what
-                                && hope.range().equals(range)
-                                && hope.to().name().equals(changed.host()))
+        take(hope -> hope.what() == what
+                        && hope.range().equals(range)
+                        && hope.to().name().equals(changed.host()))
                 .forEach(hope -> hope.listener().arrived());
     }
 
-    /** Those that the news is about; nobody waits for them any more, nor for what is late. */
-    private List<Awaited> take(long atNanos, Predicate<Awaited> isAbout) {
-        awaited.removeIf(hope -> hope.untilNanos() < atNanos);
+    /** Those that the news is about; nobody waits for them any more. */
+    private List<Awaited> take(Predicate<Awaited> isAbout) {
         List<Awaited> taken = awaited.stream().filter(isAbout).toList();
         awaited.removeAll(taken);
         return taken;
