@@ -587,6 +587,7 @@ class SwarmTest {
         Session quiet = session("e");
         run(quiet, "--seeds", "1", "--floor=canary=0");
         assertThat(quiet.out()).containsPattern("served after the last fault +1 of 1");
+        assertThat(folder.resolve("e/latest/summary.html")).content().contains("during kill");
     }
 
     @Test

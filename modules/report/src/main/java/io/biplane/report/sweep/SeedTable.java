@@ -9,6 +9,7 @@ import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Sweep;
 import io.biplane.testbed.runner.sweep.VariantStatistics;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,20 +38,27 @@ final class SeedTable {
         text.append('\n');
         for (SeedRun run : sweep.runs()) {
             run.variants().forEach(variant -> row(text, run.seed(), variant, names));
-            for (String label : stopped(sweep, run)) {
-                cells(text, run.seed(), Visible.line(label), run.ending().name(), "", "");
+            if (run.isStopped()) {
+                cells(
+                        text,
+                        run.seed(),
+                        Visible.line(stopped(sweep, run)),
+                        run.ending().name(),
+                        "",
+                        "");
                 text.append("\t".repeat(names.size())).append('\n');
             }
         }
         return text.toString();
     }
 
-    private static List<String> stopped(Sweep sweep, SeedRun run) {
+    /** The label of the variant whose stop is told. Of others that are missing nothing is known. */
+    private static String stopped(Sweep sweep, SeedRun run) {
         return sweep.header().scenarios().stream()
                 .map(scenario -> scenario.variant().label())
-                .filter(label -> run.isStopped()
-                        && run.variants().stream().noneMatch(one -> one.label().equals(label)))
-                .toList();
+                .filter(label -> run.crash().startsWith(label + " "))
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
     }
 
     private static void row(

@@ -5,8 +5,10 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.route.KvClient;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
 import io.biplane.sql.exec.Promise;
@@ -110,7 +112,7 @@ public final class FlowGateway implements FlowPort {
 
     @Override
     public FlowStream open(int instance, FlowSpec spec) {
-        Stream stream = new Stream(setup.registry().nextId(), new NodeId(instance));
+        Stream stream = new Stream(setup.registry().nextId(), new NodeId(instance), spec.spans());
         streams.put(stream.flow, stream);
         onOpen.accept(stream.id(), stream.node);
         setup.flowServer().tell(new FlowServer.Open(stream.flow, new NodeId(instance), spec, told));
@@ -139,10 +141,12 @@ public final class FlowGateway implements FlowPort {
     private final class Stream implements FlowStream {
         private final long flow;
         private final NodeId node;
+        private final List<Span> spans;
         private final ArrayDeque<FlowProtocol.ToGateway> arrived = new ArrayDeque<>();
         private Optional<Promise<FlowBatch>> waiting = Optional.empty();
 
-        Stream(long flow, NodeId node) {
+        Stream(long flow, NodeId node, List<Span> spans) {
+            this.spans = spans;
             this.flow = flow;
             this.node = node;
         }
@@ -169,7 +173,19 @@ public final class FlowGateway implements FlowPort {
                 }
                 end(true);
             }
+            if (message instanceof FlowProtocol.Failed failed
+                    && failed.error().state() == SqlState.CANNOT_CONNECT_NOW) {
+                findLeaseholders();
+            }
             hand();
+        }
+
+        /**
+         * The node that has not reached the ranges may have been a former holder. Only a request of
+         * this node's own tells it of the next one; what is read does not matter.
+         */
+        private void findLeaseholders() {
+            spans.forEach(span -> kv.send(List.of(new KvRequest.Scan(span, 1, false))));
         }
 
         /** Gives what has come to who waits for it. */

@@ -157,15 +157,8 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
             goOn();
         } else {
             state = State.ENDED;
-            fail(forTheGateway(((Promise.Failure<FlowBatch>) outcome).error()));
+            fail(((Promise.Failure<FlowBatch>) outcome).error());
         }
-    }
-
-    /** A range that is unavailable from here may not be so from there (docs/decisions/0034). */
-    private static SqlError forTheGateway(SqlError error) {
-        return error.state() == SqlState.CANNOT_CONNECT_NOW
-                ? SqlError.of(SqlState.INTERNAL_CONNECTION_FAILURE, error.message())
-                : error;
     }
 
     private Behavior<Command> onPostStop() {

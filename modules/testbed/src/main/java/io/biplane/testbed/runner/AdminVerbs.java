@@ -284,7 +284,7 @@ final class AdminVerbs {
                         @Override
                         public void givenUp(String when) {
                             firing.missed(StepOutcome.Ending.NO_EFFECT, absent + " " + when);
-                            progress.complete();
+                            progress.giveUp();
                         }
                     });
             world.simulation()

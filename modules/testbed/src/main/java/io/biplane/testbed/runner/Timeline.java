@@ -366,6 +366,12 @@ final class Timeline {
         }
 
         @Override
+        public void giveUp() {
+            state.completedAtNanos = state.firing.atNanos();
+            fireFollowers(state);
+        }
+
+        @Override
         public void missed(StepOutcome.Ending ending, String why) {
             state.misses.add(outcome(state, ending, why));
         }

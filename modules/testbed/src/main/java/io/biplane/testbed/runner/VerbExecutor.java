@@ -60,6 +60,9 @@ final class VerbExecutor {
         /** Its effect has come about, or its fault was healed. */
         void complete();
 
+        /** Nothing has come of it: what waits for it goes on, and it has no time to measure. */
+        void giveUp();
+
         /** Who was asked for it said no: what its label names did not come about. */
         void refused();
 

@@ -32,11 +32,8 @@ public record DisruptedNode(Location node, BooleanSupplier isTakenOver, int drai
                 && machine().refusal().isEmpty();
     }
 
-    /** Whether it serves again, or never will as it is: it has left, is drained, or refused. */
+    /** Whether it serves again, or never will as it is: it has left, or its start is refused. */
     public boolean isBackOrShutOut() {
-        return machine().isReady()
-                || !node.isMember()
-                || machine().isAskedToDrain()
-                || machine().refusal().isPresent();
+        return machine().isReady() || !node.isMember() || machine().refusal().isPresent();
     }
 }

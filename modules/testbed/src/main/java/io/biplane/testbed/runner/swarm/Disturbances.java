@@ -46,12 +46,15 @@ public final class Disturbances {
     }
 
     /**
-     * A kill without {@code for} is a moment, unless later steps start its nodes again, before a
-     * quiet window has: then it lasts until the last of them is over.
+     * A kill without {@code for} is a moment, unless later steps or a quiet window start its nodes
+     * again: then it lasts until the last of those steps is over, or the window begins.
      */
     FaultWindow whole(FaultWindow window) {
         if (!isMomentOfAnEnd(window)) {
             return window;
+        }
+        if (leavesOneDown(window) && untilQuiet(window).untilNanos().isPresent()) {
+            return untilQuiet(window);
         }
         return window.machines().stream()
                 .flatMap(machine -> start(window, machine).stream())
