@@ -54,7 +54,7 @@ public record VariantStatistics(
      *
      * @param name as written
      * @param total seeds with which it was judged; all, of a check that none is told to hold, as
-     *     those of steps and invariants are told only when they do not
+     *     most of steps are told only when they do not
      * @param broken seeds that broke it, ascending
      * @param unknown seeds with which it could not be decided, ascending
      * @param values what thresholds measured; unit and distribution
