@@ -55,6 +55,10 @@ final class DepartureRun implements RunObserver {
 
     private final List<RawSample> operations = new ArrayList<>();
     private final List<RangeId> stranded = new ArrayList<>();
+
+    /** When the last operation was due that each client has ended. */
+    private final Map<String, Long> caughtUp = new TreeMap<>();
+
     private long watchedNanos;
     private boolean isOver;
 
@@ -111,7 +115,16 @@ final class DepartureRun implements RunObserver {
             watchedNanos = Math.max(watchedNanos, atNanos + ANSWER_NANOS);
         }
         isOver = atNanos >= scenario.horizonNanos() - FailoverRun.LAST_LOOK_NANOS
-                || atNanos >= watchedNanos && stranded.isEmpty();
+                || atNanos >= watchedNanos && stranded.isEmpty() && !isAnyClientWaiting();
+    }
+
+    /**
+     * Whether a client is still busy with what was due before the last leases were taken: how long
+     * that takes is among the answers.
+     */
+    private boolean isAnyClientWaiting() {
+        return !killed.isEmpty()
+                && caughtUp.values().stream().anyMatch(due -> due < watchedNanos - ANSWER_NANOS);
     }
 
     long seed() {
@@ -182,6 +195,7 @@ final class DepartureRun implements RunObserver {
     @Override
     public void operation(String client, RawSample operation) {
         operations.add(operation);
+        caughtUp.merge(client, operation.dueAtNanos(), Math::max);
         if (operation.ending() == RawSample.Ending.OK && moving.containsKey(client)) {
             add(Felt.SERVED, client, moving.remove(client), operation.doneAtNanos());
         }
@@ -202,7 +216,7 @@ final class DepartureRun implements RunObserver {
         killed.forEach(host -> lasting.put(going.get(host), Long.MAX_VALUE));
         lasting.forEach((from, until) -> {
             long[] nanos = operations.stream()
-                    .filter(operation -> operation.ending() == RawSample.Ending.OK
+                    .filter(operation -> operation.ending() != RawSample.Ending.FAIL
                             && from <= operation.dueAtNanos()
                             && operation.dueAtNanos() < until)
                     .mapToLong(RawSample::responseNanos)

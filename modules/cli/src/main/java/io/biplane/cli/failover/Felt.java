@@ -10,7 +10,7 @@ enum Felt {
     LEASE("lease taken elsewhere"),
     /** Of all operations due while it lasted, 99 in a hundred took no longer to be answered. */
     P99("p99 of answers"),
-    /** The longest that an answer took meanwhile. */
+    /** The longest that an answer took meanwhile, or that a client waited for one in vain. */
     LONGEST("longest answer");
 
     private final String words;

@@ -9,6 +9,8 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -16,13 +18,17 @@ import java.util.List;
 class LateLeaseTest {
     /** Meant to be watched until 2 s, a second after the nodes die. */
     private static DepartureRun watched(String killed) throws Exception {
-        ScenarioFile file = ScenarioFile.parse("late.yaml", """
+        return watch("""
                 scenario: nodes die
                 clusters: { east: { nodes: 3, version: "24.1", storage: heap } }
                 load: { kv: { workload: kv, clients: 3, rate: 10/s } }
                 timeline: [%s]
                 horizon: 12s
-                """.formatted(killed), Overrides.NONE);
+                """.formatted(killed));
+    }
+
+    private static DepartureRun watch(String scenario) throws Exception {
+        ScenarioFile file = ScenarioFile.parse("late.yaml", scenario, Overrides.NONE);
         DepartureRun run = new DepartureRun(1, 2_000_000_000L);
         RunHeader header = new RunHeader(file.scenarios(1), file.file(), "test", List.of());
         ScenarioEngine.installed()
@@ -51,5 +57,25 @@ class LateLeaseTest {
         assertThat(table.rows().isExplained()).isFalse();
         assertThat(table.rows().text())
                 .containsPattern("with seed 1 the lease of r\\d+, which no other node has taken");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"it is answered, 30s, 12", "it gives up, 11s, 11"})
+    void when_aClientWaitsBeyondTheLastLease_then_thatIsTheLongestAnswer(
+            String how, String timeout, long seconds) throws Exception {
+        DepartureRun run = watch("""
+                scenario: a client waits
+                clusters:
+                  east: { nodes: 5, version: "24.1", storage: heap, replicas: { main.kv: [n1, n2, n3] } }
+                load: { kv: { workload: kv, clients: 5, rate: 10/s, timeout: %s } }
+                timeline:
+                  - { at: 1s, kill: leaseholder(main.kv) }
+                  - { at: 1s, stall_actor: { node: n5, actor: virtual-clusters/main/kv-client }, for: 13s }
+                horizon: 30s
+                """.formatted(timeout));
+
+        assertThat(run.samples(Felt.LONGEST).get(0).nanos())
+                .as(how)
+                .isGreaterThanOrEqualTo(seconds * 1_000_000_000L);
     }
 }
