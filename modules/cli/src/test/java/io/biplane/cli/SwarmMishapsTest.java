@@ -118,6 +118,27 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
+        // The leaseholder answers a few reads before all clients wait for writes.
+        String text = """
+                scenario: late
+                horizon: 6s
+                clusters: { e: { nodes: 3, storage: heap, replicas: { main.kv: [n1, n2, n3] } } }
+                load: { kv: { workload: kv, clients: 6, rate: 30/s, keys: 20, read_percent: 80 } }
+                timeline:
+                  - { at: 0s, transfer_lease: { range: main.kv, to: n1 } }
+                  - { at: 1s, kill: [n2, n3]%s }
+                expect: { always: [linearizable(kv)] }
+                """;
+        String lost = file("lost.yaml", text.formatted(""));
+        String back = file("back.yaml", text.formatted(", for: 200ms"));
+
+        assertThat(told(3, lost, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("served again after the last fault in 0 of 1 runs");
+        told(0, back, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0");
+    }
+
+    @Test
     void a_load_of_which_one_range_stays_dark_is_not_served() throws IOException {
         String half = file("half.yaml", """
                 scenario: half

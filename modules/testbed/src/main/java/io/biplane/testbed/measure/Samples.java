@@ -251,6 +251,18 @@ public final class Samples {
         return longest;
     }
 
+    /**
+     * Whether the last such stretch of all operations is an outage, and no answer has ended it.
+     *
+     * @param fromNanos what lies before is no part of it
+     */
+    public boolean endsInOutage(long fromNanos) {
+        return silences("", new Window(fromNanos, Long.MAX_VALUE)).stream()
+                .filter(Silences.Silence::isOutage)
+                .anyMatch(outage ->
+                        acknowledged("", new Window(outage.untilNanos(), Long.MAX_VALUE)) == 0);
+    }
+
     /** All such stretches, however short, in order of time. */
     public List<Silences.Silence> silences(String operation, Window window) {
         int wanted = wanted(operation);

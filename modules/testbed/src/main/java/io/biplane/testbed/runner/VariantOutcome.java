@@ -272,7 +272,9 @@ final class VariantOutcome {
         Samples.Window late = new Samples.Window(healed + RECOVERY_NANOS, endNanos);
         return loads.samples().stream()
                 .map(samples -> new AfterFaults(
-                        samples.total("", calm), samples.total("", late).unknown()))
+                        samples.total("", calm),
+                        samples.total("", late).unknown(),
+                        samples.endsInOutage(healed)))
                 .toList();
     }
 

@@ -83,8 +83,9 @@ public record VariantResult(
      * @param total of all that were due then
      * @param lateUnanswered those without an answer that were due when the cluster had had time to
      *     recover
+     * @param endsInOutage whether the load has an outage that no answer has ended
      */
-    public record AfterFaults(OperationTotal total, long lateUnanswered) {}
+    public record AfterFaults(OperationTotal total, long lateUnanswered, boolean endsInOutage) {}
 
     /**
      * What the clients saw of a variant, in figures.

@@ -168,7 +168,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         if (100L * share.count() < (long) served * share.total()) {
             missed.add("served: every load was served again after the last fault in "
                     + share.count() + " of " + share.total() + " runs, it has to be in " + served
-                    + "%");
+                    + "%; if the cluster needs more time, give the file a later horizon");
         } else if (served > 0 && share.total() == 0) {
             missed.add("served: no run went on after its last fault; end the faults before the"
                     + " horizon, by 'for' or 'heal', or give --floor served=0");

@@ -54,7 +54,10 @@ public record Reach(
 
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
-        /** A load had operations due and none acknowledged, or some unanswered long after. */
+        /**
+         * A load had operations due and none acknowledged, or some unanswered long after, or it
+         * ends amid an outage.
+         */
         NOT_SERVED,
         /** The last fault lasted to the end, or no operation was due after it. */
         NO_CALM,
@@ -193,7 +196,10 @@ public record Reach(
         if (due.isEmpty()) {
             return Recovery.NO_CALM;
         }
-        return due.stream().anyMatch(load -> load.total().ok() == 0 || load.lateUnanswered() > 0)
+        return due.stream()
+                        .anyMatch(load -> load.total().ok() == 0
+                                || load.lateUnanswered() > 0
+                                || load.endsInOutage())
                 ? Recovery.NOT_SERVED
                 : Recovery.SERVED;
     }
