@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.cli.Session;
 import io.biplane.cli.process.Interruption;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -144,5 +146,41 @@ class DemoFlagsTest {
                 .containsPattern("n1 .* live ")
                 .contains("\\fault")
                 .doesNotContain("unavailable");
+    }
+
+    @Test
+    @Timeout(60)
+    void when_aLineNeedsTimeThatIsPaused_then_theCommandSaysSoAndEnds() {
+        Session session = new Session();
+
+        session.run("demo", "--nodes", "1", "-e", "\\time pause", "-e", "SELECT 1");
+
+        assertThat(session.out()).contains("time is paused");
+    }
+
+    @Test
+    void when_theLoadOfAFileEnds_then_thatIsTold() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("brief.yaml"), """
+                scenario: brief
+                clusters: { east: { nodes: 1, replication: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                horizon: 1s
+                """);
+        Session session = new Session();
+
+        session.run("demo", "--scenario", scenario.toString(), "-e", "\\time run 2s");
+
+        assertThat(session.out()).contains("load kv has ended");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aDemoHasALoad_then_itOutlastsAScenariosMinute() {
+        Session session = new Session();
+
+        int code = session.run("demo", "--nodes", "1", "--with-load", "-e", "\\time run 61s");
+
+        assertThat(code).as(session.err()).isZero();
+        assertThat(session.out()).doesNotContain("has ended");
     }
 }

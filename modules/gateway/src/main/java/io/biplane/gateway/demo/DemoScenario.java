@@ -32,6 +32,9 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
     /** Source: the modelled system's default zone. */
     private static final int REPLICAS = 3;
 
+    /** Our choice: a lesson. Its history is kept, so it cannot go on for days. */
+    private static final String LOAD_LASTS = "90m";
+
     static DemoScenario of(Cluster cluster, boolean isSecure) {
         try {
             ScenarioFile file = cluster.scenario().isPresent()
@@ -99,6 +102,7 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
             text.append("load:\n  kv: { virtual_cluster: ")
                     .append(cluster.layout() == Layout.EMPTY ? "system" : name)
                     .append(", workload: kv, clients: 8, rate: 100/s }\n");
+            text.append("horizon: " + LOAD_LASTS + "\n");
         }
         return text.toString();
     }

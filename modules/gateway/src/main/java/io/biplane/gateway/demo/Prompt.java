@@ -98,22 +98,19 @@ final class Prompt implements LiveSession.Listener {
         }
     }
 
-    /** Types a line and waits for its answer, however long that takes. */
+    /** Types a line and waits for its answer, however long that takes, unless time is paused. */
     void perform(LiveSession session, String line) {
-        synchronized (state) {
-            type(session, line);
-            await(Long.MAX_VALUE);
-        }
+        perform(session, line, Long.MAX_VALUE);
     }
 
     /** Types a line and waits for its answer, unless something else has to be typed before. */
-    private void performTyped(LiveSession session, String line) {
+    private void perform(LiveSession session, String line, long patienceMillis) {
         synchronized (state) {
             type(session, line);
             boolean isAnswered = await(PAUSED_MILLIS);
             // What controls time needs none of it: its answer is only late.
             if (!isAnswered && (!session.isPaused() || needsNoTime(line))) {
-                isAnswered = await(terminal.isInteractive() ? TYPED_MILLIS : Long.MAX_VALUE);
+                isAnswered = await(patienceMillis);
             }
             if (!isAnswered && !isOver()) {
                 terminal.out()
@@ -191,7 +188,7 @@ final class Prompt implements LiveSession.Listener {
             session.recordAt(file);
             terminal.out().print("copying the recording to " + file + ", where it is to go on\n");
         } else if (!line.isEmpty()) {
-            performTyped(session, line);
+            perform(session, line, terminal.isInteractive() ? TYPED_MILLIS : Long.MAX_VALUE);
         }
     }
 

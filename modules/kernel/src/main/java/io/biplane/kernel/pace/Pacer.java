@@ -87,9 +87,14 @@ public final class Pacer {
         change(() -> controls.paused = true);
     }
 
-    /** Lets virtual time run again. */
+    /**
+     * Lets virtual time run again; steps that were not made yet are not kept for the next pause.
+     */
     public void resume() {
-        change(() -> controls.paused = false);
+        change(() -> {
+            controls.paused = false;
+            controls.steps = 0;
+        });
     }
 
     /** While paused: carries out the next task or event. */

@@ -129,6 +129,20 @@ class PacerTest {
         assertThat(seen).endsWith("event 3@300");
     }
 
+    @Test
+    void when_timeWasResumed_then_stepsThatWereLeftDoNotGoOnInTheNextPause() {
+        simulation.at(100 * MS, () -> note("event"));
+        pacer.pause();
+        pacer.stepOnce();
+        pacer.resume();
+        pacer.pause();
+        clock.at(10_000 * MS, pacer::stop);
+
+        pacer.runUntil(1_000 * MS);
+
+        assertThat(seen).isEmpty();
+    }
+
     /** Events that share an instant are as many steps as any others. */
     @Test
     void when_pausedWithinAnInstant_then_theRestOfItWaits() {

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -89,6 +90,14 @@ public final class LiveRun implements AutoCloseable {
                         scenario.budget().quiet(),
                         window -> health.atEndOf(window, voters::changedAtNanos));
         world.loads().start();
+        for (LoadSpec load : scenario.loads()) {
+            // The cluster goes on, and would seem to feel nothing of later faults.
+            long untilNanos = load.arrivals().untilNanos();
+            simulation()
+                    .after(
+                            untilNanos,
+                            () -> observer.note(untilNanos, "load " + load.name() + " has ended"));
+        }
     }
 
     /**
