@@ -7,6 +7,7 @@ import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import org.apache.maven.plugins.surefire.report.ReportTestCase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +119,49 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_fault_that_spares_one_of_its_nodes_has_been_tried() throws IOException {
+        String part = file(
+                "part.yaml",
+                TINY.replace("nodes: 1,", "nodes: 4, replicas: { main.kv: [n1, n3, n4] },")
+                        .replace(
+                                "pause: n1,",
+                                "stall_actor: { node: [n1, n2], actor: replica(main.kv) },"));
+
+        assertThat(told(0, part, "--seeds=1", "--gate", "--repeat=0")).contains("stall_actor 1");
+    }
+
+    @Test
+    void a_blind_canary_is_told_at_its_file_and_each_floor_has_a_name_of_its_own()
+            throws Exception {
+        String seeing = file("seeing.yaml", TINY);
+        String blind = file(
+                "blind.yaml",
+                TINY.replace("pause: n1,", "disk_stall: n1,")
+                        .replace("always: [no_lost_writes(kv)], ", ""));
+
+        String told = told(
+                3,
+                seeing,
+                blind,
+                "--seeds=1",
+                "--gate",
+                "--repeat=0",
+                "--annotate=github",
+                "--floor=faults=9");
+
+        assertThat(told.lines().filter(line -> line.contains("::canary: ")))
+                .singleElement()
+                .asString()
+                .containsPattern("^::error file=[^,]*blind.yaml,");
+        assertThat(SurefireReport.of(folder.resolve("store/latest/junit.xml"))
+                        .get("swarm.floors")
+                        .getTestCases())
+                .extracting(ReportTestCase::getName)
+                .doesNotHaveDuplicates()
+                .contains("faults", "faults 2");
+    }
+
+    @Test
     void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
         // The leaseholder answers a few reads before all clients wait for writes.
         String text = """
@@ -223,7 +267,10 @@ class SwarmMishapsTest {
     void no_file_makes_up_for_what_another_has_not_tried() throws IOException {
         String good = file("good.yaml", TINY);
         String idle = file("idle.yaml", TINY.replace("at: 300ms", "when: dead(n1)"));
-        String blind = file("blind.yaml", TINY.replace("no_lost_writes(kv)", "raft_safety"));
+        String blind = file(
+                "blind.yaml",
+                TINY.replace("pause: n1,", "disk_stall: n1,")
+                        .replace("no_lost_writes(kv)", "raft_safety"));
         String unjudged = file("unjudged.yaml", TINY.replace("kv.p99", "kv.span.p99"));
 
         assertThat(told(3, good, idle, blind, unjudged, "--seeds=1", "--gate", "--repeat=0")

@@ -54,6 +54,12 @@ final class Shrinking {
         }
     }
 
+    /**
+     * A part may take twice the time of the whole run, and so much more: a test may wait in a loop
+     * of its own for what a step that is left out would have done. Our choice.
+     */
+    private static final long SLACK_NANOS = 60_000_000_000L;
+
     private final TestPlan plan;
     private final Trial trial;
     private final Run whole;
@@ -141,7 +147,11 @@ final class Shrinking {
     private Optional<Course> failing(Part part) {
         runs++;
         try {
-            Run run = trial.run(whole.result().seed(), part, Optional.empty());
+            long limitNanos = 2 * whole.course().endNanos() + SLACK_NANOS;
+            Run run = trial.within(limitNanos).run(whole.result().seed(), part, Optional.empty());
+            if (run.course().endNanos() >= limitNanos) {
+                return Optional.empty();
+            }
             if (run.result().kind().equals(whole.result().kind())) {
                 return Optional.of(run.course());
             }

@@ -77,10 +77,22 @@ final class Trial {
     private final TestBody body;
     private final Claims claims;
 
+    private final long limitNanos;
+
     Trial(TestPlan plan, TestBody body, Claims claims) {
+        this(plan, body, claims, Long.MAX_VALUE);
+    }
+
+    private Trial(TestPlan plan, TestBody body, Claims claims, long limitNanos) {
         this.plan = plan;
         this.body = body;
         this.claims = claims;
+        this.limitNanos = limitNanos;
+    }
+
+    /** The same, with the test cut short where it lets time go beyond an instant. */
+    Trial within(long nanos) {
+        return new Trial(plan, body, claims, nanos);
     }
 
     /**
@@ -141,7 +153,7 @@ final class Trial {
         Supplier<Run> next = () -> untilOneThrows(
                 variants,
                 request(header, folder),
-                () -> new Leader(file, seed, new TestTrace(part, written)));
+                () -> new Leader(file, seed, new TestTrace(part, written, limitNanos)));
         Run told = next.get();
         // A known bug in one variant says nothing of those behind it.
         while (variants.hasNext() && plan.isKnownBug(told.result())) {
@@ -244,14 +256,10 @@ final class Trial {
                         "a fault of the test took effect" + with, tookEffect(step.id(), result)));
     }
 
-    /** On one of its machines at least; each that it did nothing to is told once. */
+    /** On one of its machines at least. */
     private static boolean tookEffect(String step, VariantResult result) {
-        long idle = result.findings().steps().stream()
-                .filter(outcome -> outcome.step().equals(step) && outcome.isWithoutEffect())
-                .count();
-        return result.course().faults().stream()
-                .anyMatch(window -> window.step().equals(step)
-                        && (idle == 0 || idle < window.machines().size()));
+        return result.findings().effective(result.course().faults()).stream()
+                .anyMatch(window -> window.step().equals(step));
     }
 
     /** The claim that a bound was tried. */
@@ -408,17 +416,19 @@ final class Trial {
         /** A test may heal as the last thing it does; the nodes then get the time to start. */
         private void awaitEnds(DrivenRun run) {
             long latest = run.nowNanos() + STARTING_NANOS_MAX;
+            while (run.nowNanos() < latest && isAnyEnding(run)) {
+                run.runUntil(run.nowNanos() + LOOK_NANOS);
+            }
+        }
+
+        /** Also by a {@code for} that has run out since the test has returned. */
+        private boolean isAnyEnding(DrivenRun run) {
             Stream<String> healed = trace.begun().stream()
                     .filter(step -> step.verb().facts().takesFor() && !run.isInForce(step.id()))
                     .map(TimelineStep::id);
-            for (String end : Stream.concat(trace.ends().stream(), healed).toList()) {
-                while (run.nowNanos() < latest
-                        && run.window(end)
-                                .filter(one -> one.untilNanos().isEmpty())
-                                .isPresent()) {
-                    run.runUntil(run.nowNanos() + LOOK_NANOS);
-                }
-            }
+            return Stream.concat(trace.ends().stream(), healed)
+                    .flatMap(end -> run.window(end).stream())
+                    .anyMatch(window -> window.untilNanos().isEmpty());
         }
     }
 }

@@ -232,4 +232,26 @@ class HealingTest {
 
         assertThat(cluster.hasLeaseholder("main.kv")).isFalse();
     }
+
+    @BiplaneTest(seeds = 1)
+    void a_drain_that_is_healed_is_over_when_its_node_serves(
+            Chaos chaos, SimClock clock, Cluster cluster) {
+        Fault drained = chaos.drain("n1");
+        clock.await(drained::isOver).within("30s");
+
+        drained.heal();
+        clock.await(drained::isOver).within("30s");
+
+        assertThat(cluster.node("n1").isReady()).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(5)
+    void a_fault_may_run_out_while_a_last_heal_is_awaited(Chaos chaos, SimClock clock) {
+        chaos.inject("kill: n4, for: 8s");
+        Fault killed = chaos.kill("n2");
+        clock.run("5s");
+
+        killed.heal();
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -13,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -149,5 +152,32 @@ class ShrinkingTest {
                 .singleElement()
                 .asString()
                 .contains("1 of 2 steps");
+    }
+
+    static class Looping {
+        static final AtomicInteger LOOPS = new AtomicInteger();
+
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock, Cluster cluster) {
+            chaos.kill("n1");
+            while (cluster.node("n1").isRunning()) {
+                clock.run("10s");
+                assertThat(clock.now())
+                        .as("no limit has ended the loop")
+                        .isLessThan(Duration.ofMinutes(3));
+                LOOPS.incrementAndGet();
+            }
+            throw new AssertionError("behind the loop");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_test_that_waits_for_its_step_in_a_loop_of_its_own_is_cut_short_without_it() {
+        assertThat(Launched.run(Looping.class, folder, "biplane.shrink", "1").messages())
+                .singleElement()
+                .asString()
+                .contains("behind the loop");
+        assertThat(Looping.LOOPS).as("ten seconds each, for a minute").hasValue(6);
     }
 }

@@ -170,6 +170,31 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Scenario(set = "expect.always=[raft_safety]")
+        void times_of_refusals(Load load, Sql sql, SimClock clock) {
+            sql.execute("DROP TABLE kv");
+            Load after = load.since(clock.now());
+            clock.run("500ms");
+            assertThat(after.p99()).isLessThan(Duration.ofMillis(50));
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "timeline=[]",
+                    "load.kv={ workload: kv, clients: 3, model: closed, rate: 50/s }"
+                })
+        void closed_and_waiting(Load load, Chaos chaos, SimClock clock) {
+            clock.run("300ms");
+            chaos.pause("follower(main.kv)");
+            clock.run("300ms");
+            Load after = load.since(clock.now());
+            clock.run("1s");
+            assertThat(after.slowest()).as("one of three waits").isLessThan(Duration.ofSeconds(1));
+        }
+
+        @BiplaneTest(seeds = 1)
         void lost_for_refused(Chaos chaos, Sql sql) {
             sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
             chaos.stallDisk("all_nodes");
@@ -320,6 +345,8 @@ class VerdictsTest {
             fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
             stop_under_way        | strict fault-1: cut off
             times_of_nothing      | an operation of kv was due in the time that the test asks about
+            times_of_refusals     | vacuous: with none of 1 seeds an operation of kv got or awaited an answer
+            closed_and_waiting    | one of three waits
             times_of_the_future   | that the test asks about at VerdictsTest.java:
             future_by_a_helper    | , called at VerdictsTest.java:
             no_load_and_caught    | there is no load 'nope'

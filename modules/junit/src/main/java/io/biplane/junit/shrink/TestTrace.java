@@ -19,6 +19,7 @@ public final class TestTrace {
     public static final long STEP_NANOS = 1_000L;
 
     private final Part part;
+    private final long untilNanos;
     private final Set<String> written;
     private final List<TimelineStep> begun = new ArrayList<>();
     /** Ids of the steps that the test began so far, with those left out. */
@@ -33,16 +34,19 @@ public final class TestTrace {
      *
      * @param part what takes place
      * @param written the file's steps, also those that the part leaves out
+     * @param limitNanos beyond which the test lets no time pass, whatever the part says
      */
-    public TestTrace(Part part, List<TimelineStep> written) {
+    public TestTrace(Part part, List<TimelineStep> written, long limitNanos) {
+        this.untilNanos = Math.min(limitNanos, part.untilNanos().orElse(Long.MAX_VALUE));
         this.written = written.stream()
                 .flatMap(step -> Stream.of(step.id(), step.group()))
                 .collect(Collectors.toCollection(TreeSet::new));
         this.part = part;
     }
 
-    public Part part() {
-        return part;
+    /** When the test is cut short, since the run's zero. */
+    public long untilNanos() {
+        return untilNanos;
     }
 
     /**

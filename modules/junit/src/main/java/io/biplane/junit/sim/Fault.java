@@ -4,7 +4,9 @@ import io.biplane.junit.instance.TestMistake;
 
 /** Something that was begun by {@link Chaos}. */
 public interface Fault {
-    /** Whether it is over: healed, or done. */
+    /**
+     * Whether it is over: healed, or done. While a node that it took is starting anew, it is not.
+     */
     boolean isOver();
 
     /**

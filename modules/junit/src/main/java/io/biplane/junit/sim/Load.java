@@ -4,7 +4,9 @@ import java.time.Duration;
 
 /**
  * What clients of a load got, of all operations that were due in a stretch of time. One that still
- * waits counts in all times with what it has taken so far.
+ * waits counts in all times with what it has taken so far; one that is refused counts in
+ * {@link #unavailable} alone. Of a closed load, whose clients have nothing due while they wait,
+ * what was under way when the stretch began counts in those times from there on.
  */
 public interface Load {
     /** Operations that were acknowledged. */

@@ -186,7 +186,15 @@ final class RunChaos implements Chaos {
             boolean isDown = wasHeldBack
                     && step.verb().endsAtOnce()
                     && RunningTest.here().run().keepsNode(step.id());
-            return isDone(step) && !isDown;
+            return isDone(step) && !isDown && !isStarting();
+        }
+
+        /** Whether one of its nodes has a new process that is on its way to serve. */
+        private boolean isStarting() {
+            List<String> drained = window(step).orElseThrow().machines();
+            return nodes().filter(node -> drained.contains(node.name()))
+                    .anyMatch(
+                            node -> node.isRunning() && !node.isReady() && !node.isAskedToDrain());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
@@ -52,18 +53,18 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     }
 
     /** Of nothing all times are zero. A test may ask too early, as long as it asks later, too. */
-    private void claim(boolean wasAnyDue) {
+    private void claim(String what, boolean isSo) {
         RunningTest.here()
                 .claims()
                 .add(
-                        "an operation of " + samples().load()
-                                + " was due in the time that the test asks about" + place,
-                        wasAnyDue);
+                        "an operation of " + samples().load() + " " + what
+                                + " in the time that the test asks about" + place,
+                        isSo);
     }
 
     private OperationTotal claimed(Samples all) {
         OperationTotal total = all.total("", window());
-        claim(total.ok() + total.errors() > 0);
+        claim("was due", total.ok() + total.errors() > 0);
         return total;
     }
 
@@ -71,15 +72,26 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         return samples().total("", window());
     }
 
+    /** A client of a closed load that waits has nothing due, and would hide its wait. */
     private LatencySummary latency() {
-        return claimed(withWaiting()).response();
+        boolean isClosed = spec().arrivals().model() == Arrivals.Model.CLOSED;
+        OperationTotal total =
+                claimed(isClosed ? withWaiting().dueAgainAt(fromNanos) : withWaiting());
+        if (total.ok() + total.errors() > 0) {
+            claim("got or awaited an answer", total.response().count() > 0);
+        }
+        return total.response();
+    }
+
+    private LoadSpec spec() {
+        return RunningTest.here().run().scenario().load(samples().load()).orElseThrow();
     }
 
     @Override
     public long acknowledged() {
         long ok = total().ok();
         if (ok > 0) {
-            claim(true);
+            claim("was due", true);
         }
         return ok;
     }
@@ -109,11 +121,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
 
     @Override
     public Load since(Duration from) {
-        String meant = samples().load();
-        List<LoadSpec> load = RunningTest.here().run().scenario().loads().stream()
-                .filter(one -> one.name().equals(meant))
-                .toList();
-        endBefore(from.toNanos(), load).ifPresent(end -> {
+        endBefore(from.toNanos(), List.of(spec())).ifPresent(end -> {
             throw RunningTest.mistake(new TestMistake("no operation is due from "
                     + DurationText.print(from.toNanos()) + " on: clients stop at " + end));
         });

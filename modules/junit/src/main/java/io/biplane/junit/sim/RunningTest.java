@@ -91,7 +91,7 @@ public final class RunningTest {
                         simulation,
                         none,
                         claims,
-                        new TestTrace(Part.WHOLE, List.of())),
+                        new TestTrace(Part.WHOLE, List.of(), Long.MAX_VALUE)),
                 test);
     }
 
@@ -182,7 +182,7 @@ public final class RunningTest {
         crash.ifPresent(thrown -> {
             throw thrown;
         });
-        long end = trace.part().untilNanos().orElse(Long.MAX_VALUE);
+        long end = trace.untilNanos();
         try {
             run.ifPresentOrElse(
                     driven -> driven.runUntil(Math.min(atNanos, end)),

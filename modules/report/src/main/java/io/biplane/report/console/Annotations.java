@@ -129,7 +129,8 @@ public final class Annotations {
 
     private static String fileOf(String words, Swarm swarm) {
         return swarm.files().stream()
-                .filter(file -> (words + " ").contains(" of " + file.path() + " "))
+                .filter(file -> (words + " ").contains(" of " + file.path() + " ")
+                        || words.contains(" in " + file.path() + " with seed "))
                 .findFirst()
                 .orElse(swarm.files().get(0))
                 .path();

@@ -6,6 +6,8 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -52,8 +54,12 @@ final class SwarmJunit {
         }
         if (!missed.isEmpty()) {
             suite("floors", missed.size(), missed.size(), 0);
+            // Some consumers keep one case of each name.
+            Map<String, Integer> seen = new TreeMap<>();
             for (String floor : missed) {
-                begin("swarm.floors", floor.substring(0, floor.indexOf(':')));
+                String name = floor.substring(0, floor.indexOf(':'));
+                int number = seen.merge(name, 1, Integer::sum);
+                begin("swarm.floors", number == 1 ? name : name + " " + number);
                 mark("failure", floor);
                 end(2);
             }

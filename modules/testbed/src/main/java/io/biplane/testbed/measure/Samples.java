@@ -110,6 +110,19 @@ public final class Samples {
         return copy;
     }
 
+    /** A copy in which what was under way at an instant is due then, and sent no earlier. */
+    public Samples dueAgainAt(long atNanos) {
+        Samples again = copy();
+        for (int i = 0; i < count; i++) {
+            if (dueAtNanos[i] < atNanos && atNanos < doneAtNanos[i]) {
+                again.dueAtNanos[i] = atNanos;
+                again.sentAtNanos[i] =
+                        sentAtNanos[i] < 0 ? sentAtNanos[i] : Math.max(atNanos, sentAtNanos[i]);
+            }
+        }
+        return again;
+    }
+
     /**
      * A copy without the operations that had waited for less than their time-out when the run
      * ended.

@@ -23,12 +23,13 @@ import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.LastCore;
+import io.biplane.testbed.runner.step.StepEffects;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -171,7 +172,7 @@ final class FaultVerbs {
                 .filter(target -> target instanceof Target.Named named
                         && rings.stream().noneMatch(ring -> ring.contains(named.node())))
                 .forEach(target -> firing.missed(
-                        StepOutcome.Ending.NO_EFFECT,
+                        StepOutcome.Ending.IN_PART,
                         target + " is in no ring: too few nodes of its cluster are named"));
         lasting.began(firing, of(firing).partitionRings(rings));
     }
@@ -187,11 +188,15 @@ final class FaultVerbs {
         List<String> stuck = firing.nodes().stream()
                 .filter(node -> path.isPresent() && faults.hasActor(node, path.get()))
                 .toList();
-        if (stuck.size() < firing.nodes().size()) {
-            List<String> spared = new ArrayList<>(firing.nodes());
-            spared.removeAll(stuck);
+        // Who says all_nodes means those that have it.
+        List<String> spared = firing.nodes().stream()
+                .filter(node -> !stuck.contains(node))
+                .filter(node -> stuck.isEmpty()
+                        || StepEffects.isNamed(node, verb.sides().get(0)))
+                .toList();
+        if (!spared.isEmpty()) {
             firing.missed(
-                    StepOutcome.Ending.NO_EFFECT,
+                    stuck.isEmpty() ? StepOutcome.Ending.NO_EFFECT : StepOutcome.Ending.IN_PART,
                     "no actor " + verb.actor() + " was on " + String.join(", ", spared));
         }
         if (stuck.isEmpty()) {
@@ -282,19 +287,20 @@ final class FaultVerbs {
         List<String> spared = firing.nodes().stream()
                 .filter(node -> !of(firing).damageDisk(node, where, damage))
                 .toList();
-        firing.nodes().stream()
-                .filter(node -> !spared.contains(node))
-                .forEach(node -> damaged(world.clusters().node(node), where, firing));
+        List<String> hit =
+                firing.nodes().stream().filter(node -> !spared.contains(node)).toList();
+        Consumer<String> unread = firing.sparing(hit.size());
+        hit.forEach(node -> damaged(world.clusters().node(node), where, firing, unread));
         if (!spared.isEmpty()) {
             firing.missed(
-                    StepOutcome.Ending.NO_EFFECT,
+                    hit.isEmpty() ? StepOutcome.Ending.NO_EFFECT : StepOutcome.Ending.IN_PART,
                     "no such record was on " + String.join(", ", spared));
         }
         firing.progress().complete();
     }
 
     /** Rows are read while a process runs; the other stores when one starts. */
-    private void damaged(SimNode node, NodeVolume where, Firing firing) {
+    private void damaged(SimNode node, NodeVolume where, Firing firing, Consumer<String> unread) {
         Location disk = node.location();
         disk.damaged();
         if (where == NodeVolume.ROWS) {
@@ -303,8 +309,7 @@ final class FaultVerbs {
         int startsBefore = disk.damagedStartCount();
         lasting.atItsEnd(firing, () -> {
             if (disk.damagedStartCount() == startsBefore && !disk.machine().hasMetDamage()) {
-                firing.missed(
-                        StepOutcome.Ending.NO_EFFECT,
+                unread.accept(
                         node.name() + " was not started on that disk again, and has not read it");
             }
         });

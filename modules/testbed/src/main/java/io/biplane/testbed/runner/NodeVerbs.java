@@ -130,6 +130,8 @@ final class NodeVerbs {
     void abandonTransaction(ProcessVerb.AbandonTransaction verb, Firing firing) {
         String name = world.clusters().addressOf(verb.virtualCluster());
         firing.progress().awaits(StepOutcome.Ending.NO_EFFECT, "the statement was not answered");
+        Consumer<String> spared =
+                firing.sparing(nodes(firing).stream().filter(SimNode::isRunning).count());
         inTurn(
                 locations(firing),
                 0,
@@ -141,10 +143,9 @@ final class NodeVerbs {
                     world.traceFault(node.name(), "clients.abandon");
                     node.abandonTransaction(name, verb.statement(), result -> {
                         result.error()
-                                .ifPresent(error -> firing.missed(
-                                        StepOutcome.Ending.NO_EFFECT,
-                                        "there is no transaction on " + node.name() + ": "
-                                                + error.code() + " " + error.message()));
+                                .ifPresent(error ->
+                                        spared.accept("there is no transaction on " + node.name()
+                                                + ": " + error.code() + " " + error.message()));
                         next.run();
                     });
                 },
@@ -157,6 +158,7 @@ final class NodeVerbs {
         firing.nodes().forEach(node -> world.traceFault(node, "clients.hostile"));
         firing.progress()
                 .awaits(StepOutcome.Ending.NO_EFFECT, "nobody answered the hostile client");
+        Consumer<String> spared = firing.sparing(firing.nodes().size());
         inTurn(
                 locations(firing),
                 0,
@@ -167,7 +169,7 @@ final class NodeVerbs {
                         outcome -> {
                             outcome.failure()
                                     .ifPresentOrElse(
-                                            why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why),
+                                            spared,
                                             () -> firing.progress()
                                                     .note(outcome.refused()
                                                             + " batches of a hostile client on "

@@ -45,6 +45,9 @@ final class TargetResolver {
     /** Streams of random numbers by name. */
     private final Function<String, SimRandom> streams;
 
+    /** Ids of the file's steps, and of all others that have drawn a node. */
+    private final Set<String> byChanceAlone = new TreeSet<>();
+
     /**
      * Over all clusters of a scenario.
      *
@@ -60,6 +63,7 @@ final class TargetResolver {
         this.clusters = clusters;
         this.gatewayOf = gatewayOf;
         this.streams = streams;
+        scenario.timeline().forEach(step -> byChanceAlone.add(step.id()));
     }
 
     /**
@@ -396,6 +400,9 @@ final class TargetResolver {
         List<String> of(List<SimNode> meant, int count, Set<String> named) {
             Map<String, Long> numbers = new TreeMap<>();
             meant.forEach(node -> numbers.put(node.name(), number(node)));
+            if (!meant.isEmpty() && byChanceAlone.add(asker)) {
+                numbers.put(inTurn(meant).name(), Long.MIN_VALUE);
+            }
             return meant.stream()
                     .filter(SimNode::isRunning)
                     .filter(node -> !named.contains(node.name()))
@@ -405,6 +412,20 @@ final class TargetResolver {
                     .limit(count)
                     .sorted()
                     .toList();
+        }
+
+        /**
+         * Whose turn it is with this seed. A test has few seeds, which chance alone may keep from
+         * the one node that matters: here seeds 1 to n have each of n nodes once, and so have the
+         * next n. Each step has an order of its own. Source: Latin hypercube sampling.
+         */
+        private SimNode inTurn(List<SimNode> meant) {
+            long round = Math.floorDiv(scenario.seed() - 1, meant.size());
+            return meant.stream()
+                    .sorted(Comparator.comparingLong(
+                            node -> new SimRandom(round, asker + "." + node.name()).nextLong()))
+                    .toList()
+                    .get(Math.floorMod(scenario.seed() - 1, meant.size()));
         }
 
         private long number(SimNode node) {

@@ -281,6 +281,11 @@ final class Timeline {
             } else if (own.isEmpty()) {
                 own.add(outcome(state, StepOutcome.Ending.HAPPENED, ""));
             }
+            // What has spared one node after the other may have spared them all.
+            boolean isIdle = own.stream().anyMatch(StepOutcome::isWithoutEffect);
+            own.replaceAll(one -> isIdle && one.ending() == StepOutcome.Ending.IN_PART
+                    ? outcome(state, StepOutcome.Ending.NO_EFFECT, one.detail())
+                    : one);
             outcomes.addAll(own);
         }
         return outcomes;

@@ -19,6 +19,7 @@ import io.biplane.testbed.runner.step.PendingRemedies;
 import io.biplane.testbed.runner.step.Spares;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
+import io.biplane.testbed.runner.step.StepEffects.Miss;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -131,6 +133,16 @@ final class VerbExecutor {
         void missed(StepOutcome.Ending ending, String why) {
             progress.missed(ending, why);
             progress.note(demand() + ": " + why);
+        }
+
+        /**
+         * Takes why it does nothing to one of so many nodes; with the last it has had no effect.
+         */
+        Consumer<String> sparing(long count) {
+            long[] left = {count};
+            return why -> missed(
+                    --left[0] == 0 ? StepOutcome.Ending.NO_EFFECT : StepOutcome.Ending.IN_PART,
+                    why);
         }
     }
 
@@ -385,20 +397,19 @@ final class VerbExecutor {
     /** That a node does not run is told of a fault of its machine when no process has met it. */
     private void judgeEffect(Firing firing) {
         Verb verb = firing.step().verb();
-        List<String> open =
-                new ArrayList<>(effects.reasons(verb, firing.sides(), SimNode::isRunning));
-        List<String> certain = verb.outlivesProcess()
-                ? effects.reasons(verb, firing.sides(), node -> true)
-                : List.copyOf(open);
-        certain.forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
-        open.removeAll(certain);
+        List<Miss> now = effects.misses(verb, firing.sides(), SimNode::isRunning);
+        List<Miss> certain =
+                verb.outlivesProcess() ? effects.misses(verb, firing.sides(), node -> true) : now;
+        certain.forEach(miss -> firing.missed(miss.ending(), miss.why()));
+        List<String> open = new ArrayList<>(now.stream().map(Miss::why).toList());
+        open.removeAll(certain.stream().map(Miss::why).toList());
         if (!open.isEmpty()) {
             Predicate<SimNode> runs = effects.runsFromNowOn();
             lasting.atItsEnd(
                     firing,
-                    () -> effects.reasons(verb, firing.sides(), runs).stream()
-                            .filter(open::contains)
-                            .forEach(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why)));
+                    () -> effects.misses(verb, firing.sides(), runs).stream()
+                            .filter(miss -> open.contains(miss.why()))
+                            .forEach(miss -> firing.missed(miss.ending(), miss.why())));
         }
     }
 

@@ -37,8 +37,10 @@ public record StepOutcome(
         HELD_BACK,
         /** Nobody had the role it names, or nobody was left for one of its sides. */
         NOBODY,
-        /** It changed nothing, or nothing for some of its nodes. */
+        /** It changed nothing. */
         NO_EFFECT,
+        /** It changed nothing for some of its nodes, and befell the others. */
+        IN_PART,
         /** A fault of the same kind was in force where it began. */
         OVERLAPPED,
         /** Its statement got no answer that says whether it was carried out. */

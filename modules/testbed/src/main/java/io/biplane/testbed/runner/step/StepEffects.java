@@ -19,6 +19,7 @@ import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.runner.api.StepOutcome;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,6 +31,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says what a verb would do nothing to, as the clusters are now. */
 public final class StepEffects {
@@ -158,13 +160,20 @@ public final class StepEffects {
     }
 
     /**
+     * What keeps a verb from doing as it is written.
+     *
+     * @param ending whether it does something all the same
+     */
+    public record Miss(StepOutcome.Ending ending, String why) {}
+
+    /**
      * Why a verb does nothing to some of its nodes now. Of nodes that a role or a group names, only
      * when none of a side is left: who says {@code all_nodes} means those there are.
      *
      * @param sides the machines that the verb's sides came down to, of nodes and of clients
      * @param runs which nodes count as running
      */
-    public List<String> reasons(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
+    public List<Miss> misses(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
         List<List<String>> names = withoutClients(sides);
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
@@ -176,6 +185,7 @@ public final class StepEffects {
             reasons.add("its sides lie in different clusters, which send each other nothing");
         }
         Set<String> seen = new LinkedHashSet<>();
+        List<String> spared = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
             int idleCount = 0;
@@ -193,13 +203,17 @@ public final class StepEffects {
                 }
             }
             if (idleCount == names.get(i).size()) {
-                own.clear();
                 names.get(i)
-                        .forEach(name -> idle(verb, clusters.node(name), runs).ifPresent(own::add));
+                        .forEach(name ->
+                                idle(verb, clusters.node(name), runs).ifPresent(reasons::add));
+            } else {
+                spared.addAll(own);
             }
-            reasons.addAll(own);
         }
-        return reasons;
+        return Stream.concat(
+                        reasons.stream().map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why)),
+                        spared.stream().map(why -> new Miss(StepOutcome.Ending.IN_PART, why)))
+                .toList();
     }
 
     /** Whether a node runs now, or has been started since; to be asked later. */
@@ -274,7 +288,8 @@ public final class StepEffects {
                 "its 'drift' is below 1ppm");
     }
 
-    private static boolean isNamed(String node, List<Target> written) {
+    /** Whether a side names a node itself, and not by a role or a group. */
+    public static boolean isNamed(String node, List<Target> written) {
         return written.stream()
                 .anyMatch(target ->
                         target instanceof Target.Named named && named.node().equals(node));
