@@ -24,7 +24,9 @@ class ClientFailuresTest {
                 "abandon_transaction: { node: n3, statement: 'INSERT INTO orders VALUES (7)' }");
         clock.run("500ms");
         assertThat(cluster.node("n3").sessions()).isEqualTo(sessions + 1);
+        Duration asked = clock.now();
         assertThat(sql.execute("INSERT INTO orders VALUES (7)")).isEqualTo("INSERT 0 1");
+        assertThat(clock.now().minus(asked)).isLessThan(Duration.ofMillis(100));
     }
 
     @BiplaneTest(seeds = 1)

@@ -16,12 +16,12 @@ import java.util.List;
 /** Disks that are lost, refuse, lie or rot: their node ends rather than say what is not so. */
 class DiskFailuresTest {
     @BiplaneTest(seeds = 1)
-    void rows_outlive_the_disk_of_a_follower(Cluster cluster, Chaos chaos, Sql sql) {
+    void rows_outlive_the_disk_of_their_leaseholder(Cluster cluster, Chaos chaos, Sql sql) {
         sql.execute("CREATE TABLE orders (id INT PRIMARY KEY)");
         sql.execute("INSERT INTO orders VALUES (7)");
-        String follower = cluster.node("follower(main.kv)").name();
-        chaos.inject("wipe: " + follower);
-        assertThat(cluster.node(follower).isRunning()).isFalse();
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        chaos.inject("wipe: " + holder);
+        assertThat(cluster.node(holder).isRunning()).isFalse();
         assertThat(sql.query("SELECT id FROM orders")).containsExactly(List.of(7L));
     }
 

@@ -49,7 +49,7 @@ class MaintenanceTest {
     @BiplaneTest(seeds = 2)
     @Scenario(set = "clusters.*.version=23.2")
     void a_rolling_upgrade_is_finalized_by_itself(
-            Cluster cluster, Chaos chaos, VirtualCluster main, SimClock clock) {
+            Cluster cluster, Chaos chaos, VirtualCluster main, Load load, SimClock clock) {
         assertThat(main.version()).isEqualTo("23.2");
         for (String node : NODES) {
             Fault upgrade = chaos.inject("upgrade_binary: { node: " + node + ", version: '24.1' }");
@@ -58,5 +58,7 @@ class MaintenanceTest {
         }
         clock.await(() -> cluster.virtualCluster("system").version().equals("24.1"))
                 .within("60s");
+        clock.await(() -> main.version().equals("24.1")).within("60s");
+        assertThat(load.errors()).isZero();
     }
 }

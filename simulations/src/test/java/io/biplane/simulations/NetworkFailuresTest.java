@@ -17,12 +17,15 @@ import java.time.Duration;
 /** Nodes that do not hear each other, or hear each other late. */
 class NetworkFailuresTest {
     @BiplaneTest(seeds = 2)
-    void the_majority_goes_on_without_a_leaseholder(Cluster cluster, Chaos chaos, SimClock clock) {
+    void the_majority_goes_on_without_a_leaseholder(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         String cutOff = cluster.node("leaseholder(main.kv)").name();
         chaos.partition(cutOff, "others");
         clock.await(() -> cluster.hasLeaseholder("main.kv")
                         && !cluster.node("leaseholder(main.kv)").name().equals(cutOff))
                 .within("15s");
+        Duration replaced = clock.now();
+        clock.await(() -> load.since(replaced).acknowledged() > 0).within("10s");
     }
 
     @BiplaneTest(seeds = 2)
@@ -35,12 +38,15 @@ class NetworkFailuresTest {
     }
 
     @BiplaneTest(seeds = 2)
-    void a_node_that_only_speaks_is_replaced(Cluster cluster, Chaos chaos, SimClock clock) {
+    void a_node_that_only_speaks_is_replaced(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         String deaf = cluster.node("leaseholder(main.kv)").name();
         chaos.inject("one_way: { from: others, to: " + deaf + " }");
         clock.await(() -> cluster.hasLeaseholder("main.kv")
                         && !cluster.node("leaseholder(main.kv)").name().equals(deaf))
                 .within("20s");
+        Duration replaced = clock.now();
+        clock.await(() -> load.since(replaced).acknowledged() > 0).within("10s");
     }
 
     /** With three replicas a gateway may reach none that reaches the leaseholder. */
@@ -80,11 +86,15 @@ class NetworkFailuresTest {
     }
 
     @BiplaneTest(seeds = 1)
-    void connections_that_a_firewall_forgot_are_made_anew(Chaos chaos, Load load, SimClock clock) {
+    void connections_that_a_firewall_forgot_are_made_anew(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         chaos.inject("drop_connections: { from: leaseholder(main.kv) }");
         clock.run("1s");
         Duration later = clock.now();
         clock.await(() -> load.since(later).acknowledged() > 20).within("15s");
         assertThat(load.slowest()).isGreaterThan(Duration.ofSeconds(1));
+        // A failover alone would serve clients, too.
+        clock.run("5s");
+        assertThat(cluster.nodes()).allMatch(node -> node.isLive());
     }
 }

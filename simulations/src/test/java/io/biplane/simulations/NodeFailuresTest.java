@@ -23,7 +23,8 @@ class NodeFailuresTest {
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         chaos.kill("leaseholder(main.kv)");
         clock.await(() -> cluster.hasLeaseholder("main.kv")).within("9s");
-        clock.run("2s");
+        Duration back = clock.now();
+        clock.await(() -> load.since(back).acknowledged() > 0).within("8s");
         assertThat(load.unavailable()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(9));
     }
 
@@ -41,7 +42,11 @@ class NodeFailuresTest {
     void everything_acknowledged_survives_a_blackout(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         clock.run("2s");
+        // So that the power goes while writes are not synced yet.
+        Fault stall = chaos.stallDisk("all_nodes");
+        clock.run("100ms");
         Fault blackout = chaos.powerOff("all_nodes");
+        stall.heal();
         assertThat(cluster.nodes()).noneMatch(node -> node.isRunning());
         clock.run("1s");
         blackout.heal();

@@ -31,6 +31,6 @@ class ScenarioFilesTest {
         clock.run("20s");
         Expect.sometimes(load.unavailable().toMillis() > 500, "clients felt a fault");
         // Who waits for a machine that has lost its power waits until he gives up.
-        clock.await(() -> load.since(Duration.ofSeconds(12)).acknowledged() > 0).within("20s");
+        clock.await(() -> load.since(Duration.ofSeconds(20)).acknowledged() > 0).within("20s");
     }
 }

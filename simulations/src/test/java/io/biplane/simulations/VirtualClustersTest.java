@@ -18,7 +18,7 @@ class VirtualClustersTest {
     void a_virtual_cluster_sees_itself_alone(Cluster cluster, Sql sql) {
         Sql system = cluster.virtualCluster("system").sql();
         assertThat(system.query("SHOW VIRTUAL CLUSTERS")).hasSizeGreaterThanOrEqualTo(2);
-        assertThat(sql.refusal("SHOW VIRTUAL CLUSTERS")).isNotEmpty();
+        assertThat(sql.refusal("SHOW VIRTUAL CLUSTERS")).isEqualTo("42501");
         assertThat(system.refusal("SELECT * FROM kv")).isEqualTo("42P01");
     }
 
@@ -37,13 +37,15 @@ class VirtualClustersTest {
 
     @BiplaneTest(seeds = 2)
     void a_stopped_virtual_cluster_serves_when_it_is_started_again(
-            Cluster cluster, Sql sql, SimClock clock) {
+            Cluster cluster, Sql sql, Load load, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();
         system.execute("ALTER VIRTUAL CLUSTER main STOP SERVICE");
         clock.run("5s");
-        assertThat(sql.refusal("SELECT count(*) FROM kv")).isNotEmpty();
+        assertThat(sql.refusal("SELECT count(*) FROM kv")).isEqualTo("08000");
         system.execute("ALTER VIRTUAL CLUSTER main START SERVICE SHARED");
+        Duration started = clock.now();
         clock.run("5s");
-        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+        assertThat(sql.query("SELECT count(*) > 0 FROM kv")).containsExactly(List.of(true));
+        assertThat(load.since(started).acknowledged()).isPositive();
     }
 }
