@@ -162,6 +162,25 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_closed_load_that_hangs_since_before_the_last_fault_is_not_served() throws IOException {
+        String stuck = file("stuck.yaml", """
+                scenario: stuck
+                horizon: 13s
+                clusters: { e: { nodes: 3, storage: heap } }
+                load:
+                  kv: { workload: kv, clients: 1, model: closed, rate: 30/s, timeout: 60s }
+                  web: { workload: bank, clients: 3, rate: 10/s, timeout: 2s }
+                timeline:
+                  - { at: 1s, id: k, power_off: gateway(kv-1) }
+                  - { at: 10s, id: slow, slow_cpu: { node: n2, factor: 2 }, for: 100ms }
+                expect: { always: [bank_total(web)] }
+                """);
+
+        assertThat(told(3, stuck, "--seeds=5", "--gate", "--repeat=0"))
+                .contains("power_off 1", "slow_cpu 1", "after the last fault in 0 of 1 runs");
+    }
+
+    @Test
     void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
         // The leaseholder answers a few reads before all clients wait for writes.
         String text = """

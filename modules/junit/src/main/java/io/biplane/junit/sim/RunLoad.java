@@ -3,9 +3,9 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
@@ -69,14 +69,11 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     }
 
     private OperationTotal total() {
-        return samples().total("", window());
+        return samples().seenFrom(fromNanos, Silences.OUTAGE_NANOS_MIN).total("", window());
     }
 
-    /** A client of a closed load that waits has nothing due, and would hide its wait. */
     private LatencySummary latency() {
-        boolean isClosed = spec().arrivals().model() == Arrivals.Model.CLOSED;
-        OperationTotal total =
-                claimed(isClosed ? withWaiting().dueAgainAt(fromNanos) : withWaiting());
+        OperationTotal total = claimed(withWaiting().seenFrom(fromNanos, 0));
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
         }

@@ -15,7 +15,8 @@ public final class Load {
 
     Load(LoadConfig config) {
         this.config = config;
-        this.samples = new Samples(config.virtualCluster(), config.name());
+        this.samples = new Samples(
+                config.virtualCluster(), config.name(), config.schedule().isClosedLoop());
     }
 
     /** What it was begun with. */

@@ -39,6 +39,7 @@ public final class Samples {
 
     private final String virtualCluster;
     private final String load;
+    private final boolean isClosed;
     private final List<String> operations = new ArrayList<>();
     private long[] dueAtNanos = new long[1024];
     private long[] sentAtNanos = new long[1024];
@@ -50,7 +51,13 @@ public final class Samples {
     /** Stretches that ended when a step fired; ascending, without overlap. */
     private List<Window> calms = List.of();
 
-    public Samples(String virtualCluster, String load) {
+    /**
+     * Of a load that has done nothing yet.
+     *
+     * @param isClosed whether its clients have nothing due while they wait
+     */
+    public Samples(String virtualCluster, String load, boolean isClosed) {
+        this.isClosed = isClosed;
         this.virtualCluster = virtualCluster;
         this.load = load;
     }
@@ -98,7 +105,7 @@ public final class Samples {
 
     /** A copy, to which more can be added. */
     public Samples copy() {
-        Samples copy = new Samples(virtualCluster, load);
+        Samples copy = new Samples(virtualCluster, load, isClosed);
         copy.operations.addAll(operations);
         copy.dueAtNanos = dueAtNanos.clone();
         copy.sentAtNanos = sentAtNanos.clone();
@@ -110,11 +117,19 @@ public final class Samples {
         return copy;
     }
 
-    /** A copy in which what was under way at an instant is due then, and sent no earlier. */
-    public Samples dueAgainAt(long atNanos) {
+    /**
+     * For questions about a stretch of time. Clients of a closed load have nothing due while they
+     * wait, so what is under way at its beginning is taken for due then, and sent no earlier.
+     *
+     * @param waitNanos unless it waits on for no more than this
+     */
+    public Samples seenFrom(long atNanos, long waitNanos) {
+        if (!isClosed) {
+            return this;
+        }
         Samples again = copy();
         for (int i = 0; i < count; i++) {
-            if (dueAtNanos[i] < atNanos && atNanos < doneAtNanos[i]) {
+            if (countsAt(i) < atNanos && doneAtNanos[i] - atNanos > waitNanos) {
                 again.dueAtNanos[i] = atNanos;
                 again.sentAtNanos[i] =
                         sentAtNanos[i] < 0 ? sentAtNanos[i] : Math.max(atNanos, sentAtNanos[i]);
@@ -124,13 +139,29 @@ public final class Samples {
     }
 
     /**
+     * For questions about latencies: a copy in which what the run's end has cut off, after a second
+     * or more, has waited for its whole time-out.
+     */
+    public Samples withTimeouts(long endNanos, long timeoutNanos) {
+        Samples worst = copy();
+        for (int i = 0; i < count; i++) {
+            if (OUTCOMES[kinds[i] % OUTCOMES.length] == Outcome.UNANSWERED
+                    && doneAtNanos[i] >= endNanos
+                    && doneAtNanos[i] - dueAtNanos[i] >= Silences.OUTAGE_NANOS_MIN) {
+                worst.doneAtNanos[i] = Math.max(doneAtNanos[i], dueAtNanos[i] + timeoutNanos);
+            }
+        }
+        return worst;
+    }
+
+    /**
      * A copy without the operations that had waited for less than their time-out when the run
      * ended.
      *
      * @param endNanos the horizon, behind which they were given up
      */
     public Samples withoutCutOff(long endNanos, long timeoutNanos) {
-        Samples rest = new Samples(virtualCluster, load);
+        Samples rest = new Samples(virtualCluster, load, isClosed);
         for (int i = 0; i < count; i++) {
             Outcome outcome = OUTCOMES[kinds[i] % OUTCOMES.length];
             if (outcome != Outcome.UNANSWERED
@@ -252,11 +283,16 @@ public final class Samples {
 
     /**
      * The longest stretch, of the time a window spans, in which operations of a kind waited or
-     * failed and none ended ok; and where it began. An empty name means all operations.
+     * failed and none ended ok; and where it began. An empty name means all operations. An outage
+     * of a closed load is one of each kind, though all its clients may wait for another.
      */
     public Gap longestGap(String operation, Window window) {
         Gap longest = new Gap(0, window.fromNanos());
-        for (Silences.Silence silence : silences(operation, window)) {
+        List<Silences.Silence> all = new ArrayList<>(silences(operation, window));
+        if (isClosed && operations.contains(operation)) {
+            silences("", window).stream().filter(Silences.Silence::isOutage).forEach(all::add);
+        }
+        for (Silences.Silence silence : all) {
             if (silence.nanos() > longest.nanos()) {
                 longest = new Gap(silence.nanos(), silence.fromNanos());
             }
@@ -265,15 +301,17 @@ public final class Samples {
     }
 
     /**
-     * Whether the last such stretch of all operations is an outage, and no answer has ended it.
+     * Whether the last such stretch is an outage, and no answer has ended it.
      *
-     * @param fromNanos what lies before is no part of it
+     * @param window ends no later than the load: when nothing is due any more, one client that
+     *     hangs is all there is
      */
-    public boolean endsInOutage(long fromNanos) {
-        return silences("", new Window(fromNanos, Long.MAX_VALUE)).stream()
+    public boolean endsInOutage(String operation, Window window) {
+        return silences(operation, window).stream()
                 .filter(Silences.Silence::isOutage)
                 .anyMatch(outage ->
-                        acknowledged("", new Window(outage.untilNanos(), Long.MAX_VALUE)) == 0);
+                        acknowledged(operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
+                                == 0);
     }
 
     /** All such stretches, however short, in order of time. */

@@ -49,8 +49,6 @@ import java.util.function.UnaryOperator;
 
 /** Turns what a run left behind into its result. */
 final class VariantOutcome {
-    /** Our choice: a node's start, a lease that runs out, an election, and time to spare. */
-    private static final long RECOVERY_NANOS = 15_000_000_000L;
 
     private final Scenario scenario;
     private final RunRecorder recorder;
@@ -268,13 +266,17 @@ final class VariantOutcome {
 
     private List<AfterFaults> afterFaults(long endNanos) {
         long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
-        Samples.Window calm = new Samples.Window(healed, endNanos);
-        Samples.Window late = new Samples.Window(healed + RECOVERY_NANOS, endNanos);
         return loads.samples().stream()
-                .map(samples -> new AfterFaults(
-                        samples.total("", calm),
-                        samples.total("", late).unknown(),
-                        samples.endsInOutage(healed)))
+                .map(samples -> AfterFaults.of(
+                        samples,
+                        new Samples.Window(
+                                healed,
+                                Math.min(
+                                        endNanos,
+                                        scenario.load(samples.load())
+                                                .orElseThrow()
+                                                .arrivals()
+                                                .untilNanos()))))
                 .toList();
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
  */
 class SamplesTest {
     private static final long MS = 1_000_000L;
-    private final Samples samples = new Samples("main", "kv");
+    private final Samples samples = new Samples("main", "kv", false);
 
     @Test
     void when_anOperationIsAnsweredAfterTheWindow_then_itCountsWhereItWasDue() {
@@ -124,5 +124,15 @@ class SamplesTest {
 
         assertThat(samples.total("f99", new Window(0, MS)).errors()).isEqualTo(1);
         assertThat(samples.total("", new Window(0, MS)).errors()).isEqualTo(100);
+    }
+
+    @Test
+    void when_oneClientHangsAndOthersAreServedToTheEnd_then_theLoadEndsInNoOutage() {
+        samples.add("read", 1_000 * MS, 1_000 * MS, 1_001 * MS, Outcome.OK);
+        samples.add("read", 2_900 * MS, 2_900 * MS, 2_901 * MS, Outcome.OK);
+        samples.add("read", 500 * MS, 500 * MS, 5_000 * MS, Outcome.UNANSWERED);
+
+        assertThat(samples.endsInOutage("", new Window(0, 3_000 * MS))).isFalse();
+        assertThat(samples.endsInOutage("", new Window(0, 4_000 * MS))).isTrue();
     }
 }

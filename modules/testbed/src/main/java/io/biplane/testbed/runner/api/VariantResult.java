@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.api;
 
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
@@ -85,7 +86,21 @@ public record VariantResult(
      *     recover
      * @param endsInOutage whether the load has an outage that no answer has ended
      */
-    public record AfterFaults(OperationTotal total, long lateUnanswered, boolean endsInOutage) {}
+    public record AfterFaults(OperationTotal total, long lateUnanswered, boolean endsInOutage) {
+        /** Our choice: a node's start, a lease that runs out, an election, and time to spare. */
+        private static final long RECOVERY_NANOS = 15_000_000_000L;
+
+        /** Of a load, from the end of the last fault to its own. */
+        public static AfterFaults of(Samples load, Samples.Window calm) {
+            long lateNanos = calm.fromNanos() + RECOVERY_NANOS;
+            return new AfterFaults(
+                    load.total("", calm),
+                    load.seenFrom(lateNanos, Silences.OUTAGE_NANOS_MIN)
+                            .total("", new Samples.Window(lateNanos, calm.untilNanos()))
+                            .unknown(),
+                    calm.fromNanos() < calm.untilNanos() && load.endsInOutage("", calm));
+        }
+    }
 
     /**
      * What the clients saw of a variant, in figures.

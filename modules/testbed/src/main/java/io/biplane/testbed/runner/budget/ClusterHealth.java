@@ -11,6 +11,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +165,11 @@ public final class ClusterHealth {
                         "load " + load.name() + " still waits for " + served.hanging()
                                 + " of its operations from before "
                                 + DurationText.print(fromNanos)));
+            } else if (served.isAnyOverdue(load.timeoutNanos())) {
+                amiss.add(new Lack(
+                        "a load still waits",
+                        "load " + load.name()
+                                + " has waited for an operation for more than half its timeout"));
             }
         }
         return amiss;
@@ -192,6 +198,15 @@ public final class ClusterHealth {
         boolean isLongAwaited() {
             return awaited.stream()
                     .anyMatch(dueAt -> dueAt >= fromNanos && 2 * dueAt < fromNanos + untilNanos);
+        }
+
+        /**
+         * Where half the window is about as long as the timeout, nothing that is due in that half
+         * times out within it.
+         */
+        boolean isAnyOverdue(long timeoutNanos) {
+            long patienceNanos = Math.max(timeoutNanos / 2, Silences.OUTAGE_NANOS_MIN);
+            return awaited.stream().anyMatch(dueAt -> untilNanos - dueAt > patienceNanos);
         }
 
         void add(long dueAtNanos, long doneAtNanos, Samples.Outcome outcome) {

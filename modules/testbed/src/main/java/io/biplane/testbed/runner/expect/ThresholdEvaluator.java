@@ -6,11 +6,14 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.StepOutcome;
@@ -136,6 +139,11 @@ public final class ThresholdEvaluator {
             // It would have taken longer, by how much nobody knows.
             outcome = Outcome.UNKNOWN;
             measured += ", but " + cut.get();
+        } else if (outcome == Outcome.HELD && !isLower(threshold) && value.getAsDouble() > 0) {
+            Optional<String> doubt =
+                    doubt(threshold, named.window(), compared.orElse(0) / value.getAsDouble());
+            outcome = doubt.isPresent() ? Outcome.UNKNOWN : outcome;
+            measured += doubt.map(why -> ", but " + why).orElse("");
         }
         return new ThresholdResult(
                 threshold,
@@ -146,6 +154,41 @@ public final class ThresholdEvaluator {
                 named.window().fromNanos(),
                 named.window().untilNanos(),
                 value.isPresent() ? whereWorst(threshold, named.window()) : OptionalLong.empty());
+    }
+
+    /**
+     * Why a time that keeps its upper bound does not show that it is kept.
+     *
+     * @param scale what a value is multiplied by before it is compared
+     */
+    private Optional<String> doubt(Threshold threshold, Samples.Window window, double scale) {
+        if (!(threshold.metric() instanceof Metric.OfLoad metric)
+                || metric.unit() != Metric.Unit.DURATION) {
+            return Optional.empty();
+        }
+        Samples samples = samplesOf(metric, threshold, window).orElseThrow();
+        String operation = metric.operation().orElse("");
+        LoadSpec load = scenario.load(metric.load()).orElseThrow();
+        if (metric.metric() == LoadMetric.UNAVAILABLE) {
+            long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
+            Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
+            return Optional.of("the load ends amid an outage")
+                    .filter(why ->
+                            window.fromNanos() < untilNanos && untilNanos <= window.untilNanos())
+                    .filter(why -> samples.endsInOutage(operation, rest)
+                            || samples.endsInOutage("", rest));
+        }
+        Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos());
+        OperationTotal total = worst.total(operation, window);
+        if (total.failed() > total.response().count()) {
+            return Optional.of(total.failed() + " of " + (total.ok() + total.errors())
+                    + " operations were refused, and have no latency");
+        }
+        double atWorst =
+                LoadMeasures.value(metric.metric(), total, worst, window).orElseThrow();
+        Bound bound = threshold.bound();
+        return Optional.of("the run ends while operations wait")
+                .filter(why -> !bound.comparison().holds(atWorst * scale, bound.limit()));
     }
 
     private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
@@ -164,7 +207,7 @@ public final class ThresholdEvaluator {
             return false;
         }
         long timeoutNanos = scenario.load(metric.load()).orElseThrow().timeoutNanos();
-        return samplesOf(metric, threshold)
+        return samplesOf(metric, threshold, window)
                 .map(all -> all.withoutCutOff(endNanos, timeoutNanos))
                 .filter(rest -> LoadMeasures.value(
                                 metric.metric(),
@@ -266,7 +309,7 @@ public final class ThresholdEvaluator {
                     .max();
         }
         Metric.OfLoad ofLoad = (Metric.OfLoad) metric;
-        Optional<Samples> samples = samplesOf(ofLoad, threshold);
+        Optional<Samples> samples = samplesOf(ofLoad, threshold, window);
         if (samples.isEmpty()) {
             // The load runs in another virtual cluster, so this one has no operations of it.
             return ofLoad.metric().isKnownOfNone() ? OptionalDouble.of(0) : OptionalDouble.empty();
@@ -284,7 +327,7 @@ public final class ThresholdEvaluator {
                 || metric.metric() != LoadMetric.SERVICE_P99) {
             return "";
         }
-        long never = samplesOf(metric, threshold)
+        long never = samplesOf(metric, threshold, window)
                 .map(samples -> samples.neverSent(metric.operation().orElse(""), window))
                 .orElse(0L);
         return never == 0 ? "" : ", without " + never + " operations that were never sent";
@@ -300,20 +343,24 @@ public final class ThresholdEvaluator {
                 : "; " + unmeasured + " of " + fired + " firings left no time to measure";
     }
 
-    private Optional<Samples> samplesOf(Metric.OfLoad metric, Threshold threshold) {
+    private Optional<Samples> samplesOf(
+            Metric.OfLoad metric, Threshold threshold, Samples.Window window) {
+        // What ends soon is left to the counts of the time in which it was due.
+        long waitNanos = metric.unit() == Metric.Unit.DURATION ? 0 : Silences.OUTAGE_NANOS_MIN;
         return loads.stream()
                 .filter(samples -> samples.load().equals(metric.load()))
                 .filter(samples -> threshold.scope().virtualCluster().stream()
                         .allMatch(place -> ClusterSpec.isServedBy(
                                 scenario.clusters(), samples.virtualCluster(), place)))
-                .findFirst();
+                .findFirst()
+                .map(samples -> samples.seenFrom(window.fromNanos(), waitNanos));
     }
 
     private OptionalLong whereWorst(Threshold threshold, Samples.Window window) {
         if (!(threshold.metric() instanceof Metric.OfLoad metric)) {
             return OptionalLong.empty();
         }
-        Optional<Samples> samples = samplesOf(metric, threshold);
+        Optional<Samples> samples = samplesOf(metric, threshold, window);
         if (samples.isEmpty()) {
             return OptionalLong.empty();
         }

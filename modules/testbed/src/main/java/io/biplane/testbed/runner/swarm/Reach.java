@@ -191,7 +191,8 @@ public record Reach(
 
     private static Recovery recovery(VariantResult variant) {
         List<AfterFaults> due = variant.traffic().afterFaults().stream()
-                .filter(load -> load.total().ok() + load.total().errors() > 0)
+                .filter(load ->
+                        load.total().ok() + load.total().errors() > 0 || load.endsInOutage())
                 .toList();
         if (due.isEmpty()) {
             return Recovery.NO_CALM;

@@ -32,7 +32,7 @@ class UnansweredLoadsTest {
     private static final long HORIZON = 10 * SECOND;
     private static final SourcePosition MARK = new SourcePosition("test.yaml", 1, 1, "");
 
-    private final Samples samples = new Samples("main", "kv");
+    private final Samples samples = new Samples("main", "kv", false);
     private final List<ThresholdResult> thresholds = new ArrayList<>();
 
     private List<CheckResult> checks() {
