@@ -243,6 +243,8 @@ class HealingTest {
         clock.await(drained::isOver).within("30s");
 
         assertThat(cluster.node("n1").isReady()).isTrue();
+        chaos.kill("n1").heal();
+        assertThat(drained.isOver()).as("whatever starts later").isTrue();
     }
 
     @BiplaneTest(seeds = 1)

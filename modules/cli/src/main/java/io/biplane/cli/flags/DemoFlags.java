@@ -136,6 +136,9 @@ public final class DemoFlags {
             throw CommandFailure.usage(
                     "--nodes " + count + " with " + localities.size() + " localities");
         }
+        // The load balancer's port lies before the first node's.
+        checkPort("--sql-port", sqlPort, 2);
+        checkPort("--http-port", httpPort, 1);
         return new DemoRequest(
                 BuildId.running(),
                 typed,
@@ -143,6 +146,13 @@ public final class DemoFlags {
                 new Access(host, sqlPort, httpPort, password(environment), files(environment)),
                 statements,
                 recording);
+    }
+
+    private static void checkPort(String flag, int port, int least) {
+        if (port < least) {
+            throw CommandFailure.usage(flag + " has to be " + least + " or more, is " + port
+                    + "; leave it out, and the next free ports are taken");
+        }
     }
 
     private Files files(CliEnvironment environment) {

@@ -36,6 +36,7 @@ class DemoFlagsTest {
         assertRefused("--nodes 0", "demo", "--nodes", "0");
         assertRefused("is no locality", "demo", "--demo-locality", "here", "-e", "SELECT 1");
         assertRefused("there is no such file", "demo", "--scenario", "none.yaml");
+        assertRefused("--sql-port has to be 2 or more", "demo", "--sql-port", "0");
         assertRefused(
                 "192.0.2.1 is no address of this machine", "demo", "--listen-host", "192.0.2.1");
         assertRefused(

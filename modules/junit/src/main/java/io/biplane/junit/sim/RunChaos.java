@@ -12,6 +12,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.step.DisruptedNode;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -189,9 +190,15 @@ final class RunChaos implements Chaos {
             return isDone(step) && !isDown && !isStarting();
         }
 
-        /** Whether one of its nodes has a new process that is on its way to serve. */
+        /** Whether one of its nodes, which no later step has taken, is on its way to serve. */
         private boolean isStarting() {
-            List<String> drained = window(step).orElseThrow().machines();
+            List<String> drained = new ArrayList<>(window(step).orElseThrow().machines());
+            RunningTest.here().trace().begun().stream()
+                    .dropWhile(one -> !one.id().equals(step.id()))
+                    .skip(1)
+                    .filter(later -> LEAVING.contains(later.verb().effect()))
+                    .flatMap(later -> window(later).stream())
+                    .forEach(later -> drained.removeAll(later.machines()));
             return nodes().filter(node -> drained.contains(node.name()))
                     .anyMatch(
                             node -> node.isRunning() && !node.isReady() && !node.isAskedToDrain());

@@ -5,7 +5,6 @@ import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
-import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
@@ -69,11 +68,11 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     }
 
     private OperationTotal total() {
-        return samples().seenFrom(fromNanos, Silences.OUTAGE_NANOS_MIN).total("", window());
+        return samples().withErrorsFrom(fromNanos).total("", window());
     }
 
     private LatencySummary latency() {
-        OperationTotal total = claimed(withWaiting().seenFrom(fromNanos, 0));
+        OperationTotal total = claimed(withWaiting().withWaitsFrom(fromNanos));
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
         }

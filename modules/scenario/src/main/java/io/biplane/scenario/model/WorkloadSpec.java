@@ -16,6 +16,11 @@ public sealed interface WorkloadSpec {
         return kind().word();
     }
 
+    /** How long a client thinks within one operation at most, as far as that is known. */
+    default long thinkNanosMax() {
+        return 0;
+    }
+
     /**
      * Single-row reads and upserts of random keys, and counts of all rows.
      *
@@ -78,6 +83,11 @@ public sealed interface WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.APPEND;
+        }
+
+        @Override
+        public long thinkNanosMax() {
+            return (txnLengthMax + 1) * think.maxNanos();
         }
     }
 

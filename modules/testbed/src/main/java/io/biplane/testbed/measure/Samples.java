@@ -6,6 +6,7 @@ import io.biplane.testbed.result.OperationTotal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * All operations of one load. Columns of primitives, in order of completion; four hundred thousand
@@ -118,18 +119,28 @@ public final class Samples {
     }
 
     /**
-     * For questions about a stretch of time. Clients of a closed load have nothing due while they
+     * For questions about times in a stretch. Clients of a closed load have nothing due while they
      * wait, so what is under way at its beginning is taken for due then, and sent no earlier.
-     *
-     * @param waitNanos unless it waits on for no more than this
      */
-    public Samples seenFrom(long atNanos, long waitNanos) {
+    public Samples withWaitsFrom(long atNanos) {
+        return dueAgain(atNanos, sample -> doneAtNanos[sample] > atNanos);
+    }
+
+    /** The same for counts, of what waits on for more than a second and does not end ok. */
+    public Samples withErrorsFrom(long atNanos) {
+        return dueAgain(
+                atNanos,
+                sample -> doneAtNanos[sample] - atNanos > Silences.OUTAGE_NANOS_MIN
+                        && OUTCOMES[kinds[sample] % OUTCOMES.length] != Outcome.OK);
+    }
+
+    private Samples dueAgain(long atNanos, IntPredicate isMeant) {
         if (!isClosed) {
             return this;
         }
         Samples again = copy();
         for (int i = 0; i < count; i++) {
-            if (countsAt(i) < atNanos && doneAtNanos[i] - atNanos > waitNanos) {
+            if (countsAt(i) < atNanos && isMeant.test(i)) {
                 again.dueAtNanos[i] = atNanos;
                 again.sentAtNanos[i] =
                         sentAtNanos[i] < 0 ? sentAtNanos[i] : Math.max(atNanos, sentAtNanos[i]);
@@ -140,14 +151,14 @@ public final class Samples {
 
     /**
      * For questions about latencies: a copy in which what the run's end has cut off, after a second
-     * or more, has waited for its whole time-out.
+     * or more beside its thinking, has waited for its whole time-out.
      */
-    public Samples withTimeouts(long endNanos, long timeoutNanos) {
+    public Samples withTimeouts(long endNanos, long timeoutNanos, long thinkNanos) {
         Samples worst = copy();
         for (int i = 0; i < count; i++) {
             if (OUTCOMES[kinds[i] % OUTCOMES.length] == Outcome.UNANSWERED
                     && doneAtNanos[i] >= endNanos
-                    && doneAtNanos[i] - dueAtNanos[i] >= Silences.OUTAGE_NANOS_MIN) {
+                    && doneAtNanos[i] - dueAtNanos[i] - thinkNanos >= Silences.OUTAGE_NANOS_MIN) {
                 worst.doneAtNanos[i] = Math.max(doneAtNanos[i], dueAtNanos[i] + timeoutNanos);
             }
         }
@@ -305,10 +316,11 @@ public final class Samples {
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
+     * @param thinkNanos so much of it may be a client's own doing
      */
-    public boolean endsInOutage(String operation, Window window) {
+    public boolean endsInOutage(String operation, Window window, long thinkNanos) {
         return silences(operation, window).stream()
-                .filter(Silences.Silence::isOutage)
+                .filter(silence -> silence.nanos() - thinkNanos >= Silences.OUTAGE_NANOS_MIN)
                 .anyMatch(outage ->
                         acknowledged(operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
                                 == 0);

@@ -45,7 +45,7 @@ final class TargetResolver {
     /** Streams of random numbers by name. */
     private final Function<String, SimRandom> streams;
 
-    /** Ids of the file's steps, and of all others that have drawn a node. */
+    /** Ids of the file's steps; the empty one when a node has been drawn for no step. */
     private final Set<String> byChanceAlone = new TreeSet<>();
 
     /**
@@ -400,7 +400,10 @@ final class TargetResolver {
         List<String> of(List<SimNode> meant, int count, Set<String> named) {
             Map<String, Long> numbers = new TreeMap<>();
             meant.forEach(node -> numbers.put(node.name(), number(node)));
-            if (!meant.isEmpty() && byChanceAlone.add(asker)) {
+            // Who asks twice for any node does not want the same one.
+            boolean takesTurns =
+                    asker.isEmpty() ? byChanceAlone.add(asker) : !byChanceAlone.contains(asker);
+            if (takesTurns && !meant.isEmpty()) {
                 numbers.put(inTurn(meant).name(), Long.MIN_VALUE);
             }
             return meant.stream()

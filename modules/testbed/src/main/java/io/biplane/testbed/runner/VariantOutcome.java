@@ -268,15 +268,9 @@ final class VariantOutcome {
         long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
         return loads.samples().stream()
                 .map(samples -> AfterFaults.of(
+                        scenario.load(samples.load()).orElseThrow(),
                         samples,
-                        new Samples.Window(
-                                healed,
-                                Math.min(
-                                        endNanos,
-                                        scenario.load(samples.load())
-                                                .orElseThrow()
-                                                .arrivals()
-                                                .untilNanos()))))
+                        new Samples.Window(healed, endNanos)))
                 .toList();
     }
 

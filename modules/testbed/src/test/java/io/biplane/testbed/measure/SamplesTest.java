@@ -132,7 +132,7 @@ class SamplesTest {
         samples.add("read", 2_900 * MS, 2_900 * MS, 2_901 * MS, Outcome.OK);
         samples.add("read", 500 * MS, 500 * MS, 5_000 * MS, Outcome.UNANSWERED);
 
-        assertThat(samples.endsInOutage("", new Window(0, 3_000 * MS))).isFalse();
-        assertThat(samples.endsInOutage("", new Window(0, 4_000 * MS))).isTrue();
+        assertThat(samples.endsInOutage("", new Window(0, 3_000 * MS), 0)).isFalse();
+        assertThat(samples.endsInOutage("", new Window(0, 4_000 * MS), 0)).isTrue();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.api;
 
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.measure.Samples;
@@ -90,15 +91,22 @@ public record VariantResult(
         /** Our choice: a node's start, a lease that runs out, an election, and time to spare. */
         private static final long RECOVERY_NANOS = 15_000_000_000L;
 
-        /** Of a load, from the end of the last fault to its own. */
-        public static AfterFaults of(Samples load, Samples.Window calm) {
-            long lateNanos = calm.fromNanos() + RECOVERY_NANOS;
+        /** Of a load, from the end of the last fault to that of the run. */
+        public static AfterFaults of(LoadSpec load, Samples samples, Samples.Window calm) {
+            long fromNanos = calm.fromNanos();
+            long untilNanos = Math.min(calm.untilNanos(), load.arrivals().untilNanos());
             return new AfterFaults(
-                    load.total("", calm),
-                    load.seenFrom(lateNanos, Silences.OUTAGE_NANOS_MIN)
-                            .total("", new Samples.Window(lateNanos, calm.untilNanos()))
+                    samples.total("", calm),
+                    samples.total(
+                                    "",
+                                    new Samples.Window(
+                                            fromNanos + RECOVERY_NANOS, calm.untilNanos()))
                             .unknown(),
-                    calm.fromNanos() < calm.untilNanos() && load.endsInOutage("", calm));
+                    fromNanos < untilNanos
+                            && samples.endsInOutage(
+                                    "",
+                                    new Samples.Window(fromNanos, untilNanos),
+                                    load.workload().thinkNanosMax()));
         }
     }
 

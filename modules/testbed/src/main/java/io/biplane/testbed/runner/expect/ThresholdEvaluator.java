@@ -11,7 +11,6 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
-import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
@@ -169,16 +168,17 @@ public final class ThresholdEvaluator {
         Samples samples = samplesOf(metric, threshold, window).orElseThrow();
         String operation = metric.operation().orElse("");
         LoadSpec load = scenario.load(metric.load()).orElseThrow();
+        long thinkNanos = load.workload().thinkNanosMax();
         if (metric.metric() == LoadMetric.UNAVAILABLE) {
             long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
             Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
             return Optional.of("the load ends amid an outage")
                     .filter(why ->
                             window.fromNanos() < untilNanos && untilNanos <= window.untilNanos())
-                    .filter(why -> samples.endsInOutage(operation, rest)
-                            || samples.endsInOutage("", rest));
+                    .filter(why -> samples.endsInOutage(operation, rest, thinkNanos)
+                            || samples.endsInOutage("", rest, thinkNanos));
         }
-        Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos());
+        Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos(), thinkNanos);
         OperationTotal total = worst.total(operation, window);
         if (total.failed() > total.response().count()) {
             return Optional.of(total.failed() + " of " + (total.ok() + total.errors())
@@ -345,15 +345,16 @@ public final class ThresholdEvaluator {
 
     private Optional<Samples> samplesOf(
             Metric.OfLoad metric, Threshold threshold, Samples.Window window) {
-        // What ends soon is left to the counts of the time in which it was due.
-        long waitNanos = metric.unit() == Metric.Unit.DURATION ? 0 : Silences.OUTAGE_NANOS_MIN;
+
         return loads.stream()
                 .filter(samples -> samples.load().equals(metric.load()))
                 .filter(samples -> threshold.scope().virtualCluster().stream()
                         .allMatch(place -> ClusterSpec.isServedBy(
                                 scenario.clusters(), samples.virtualCluster(), place)))
                 .findFirst()
-                .map(samples -> samples.seenFrom(window.fromNanos(), waitNanos));
+                .map(samples -> metric.unit() == Metric.Unit.DURATION
+                        ? samples.withWaitsFrom(window.fromNanos())
+                        : samples.withErrorsFrom(window.fromNanos()));
     }
 
     private OptionalLong whereWorst(Threshold threshold, Samples.Window window) {
