@@ -43,15 +43,18 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String typed = String.join(" ", spec.commandLine().getParseResult().originalArgs());
+        boolean isWell;
         try (Interruption.Polling polling = environment.interruption().poll()) {
-            engine(environment)
+            isWell = engine(environment)
                     .demo(
                             flags.request(environment, typed),
                             terminal(environment, environment.interruption()::isRequested));
         } catch (LiveEngine.CannotServe reason) {
             throw CommandFailure.usage(reason.getMessage());
         }
-        return (environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK)
+        return (environment.interruption().isRequested()
+                        ? ExitCode.INTERRUPTED
+                        : isWell ? ExitCode.OK : ExitCode.BROKEN)
                 .number();
     }
 

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -183,5 +185,16 @@ class DemoFlagsTest {
 
         assertThat(code).as(session.err()).isZero();
         assertThat(session.out()).doesNotContain("has ended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT nonsense", "\\fault kill: n9"})
+    void when_aLineFails_then_theRestIsLeftOutAndTheCodeSaysSo(String line) {
+        Session session = new Session();
+
+        int code = session.run("demo", "--nodes", "1", "-e", line, "-e", "SELECT 'behind'");
+
+        assertThat(code).as(session.err()).isEqualTo(1);
+        assertThat(session.out()).isNotBlank().doesNotContain("behind");
     }
 }

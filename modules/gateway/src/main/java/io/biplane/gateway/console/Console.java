@@ -51,7 +51,7 @@ public final class Console {
 
     /** Tells something nobody asked for. */
     public void news(String text) {
-        simulation.egress().send(CHANNEL, new ConsoleOutput(0, text, false));
+        simulation.egress().send(CHANNEL, new ConsoleOutput(0, text, false, false));
     }
 
     /** One line for each way to use a command. */
@@ -62,8 +62,8 @@ public final class Console {
 
     private void perform(String line) {
         long number = ++lineCount;
-        Answer answer = (text, isLast) ->
-                simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, isLast));
+        Answer answer = (text, isError) ->
+                simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, true, isError));
         String trimmed = line.strip();
         if (!trimmed.startsWith("\\")) {
             statement.perform(trimmed, answer);
@@ -76,7 +76,7 @@ public final class Console {
         } else if (words[0].equals("?")) {
             answer.last(String.join("\n", help()));
         } else {
-            answer.last("there is no command \\" + words[0] + "; \\? lists them");
+            answer.error("there is no command \\" + words[0] + "; \\? lists them");
         }
     }
 }

@@ -15,9 +15,13 @@ interface ConsoleCommand {
     /** Takes what there is to say, now or later in virtual time. */
     @FunctionalInterface
     interface Answer {
-        void say(String text, boolean isLast);
+        void say(String text, boolean isError);
 
         default void last(String text) {
+            say(text, false);
+        }
+
+        default void error(String text) {
             say(text, true);
         }
     }

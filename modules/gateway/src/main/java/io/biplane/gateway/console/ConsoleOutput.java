@@ -6,5 +6,6 @@ package io.biplane.gateway.console;
  * @param line number of the line it answers, from 1; 0 for news nobody asked for
  * @param text may have several lines, without the last line's end
  * @param isLast whether the line is answered with it
+ * @param isError whether it says that the line was not carried out
  */
-public record ConsoleOutput(long line, String text, boolean isLast) {}
+public record ConsoleOutput(long line, String text, boolean isLast, boolean isError) {}

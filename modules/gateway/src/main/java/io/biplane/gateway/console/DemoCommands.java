@@ -60,7 +60,7 @@ final class DemoCommands implements ConsoleCommand {
         } else if (node.matches() && VERBS.containsKey(node.group(1))) {
             FaultCommand.begin(run, steps, VERBS.get(node.group(1)) + " n" + node.group(2), answer);
         } else {
-            answer.last(HELP);
+            answer.error(HELP);
         }
     }
 
@@ -70,7 +70,7 @@ final class DemoCommands implements ConsoleCommand {
         if (spare.isPresent()) {
             FaultCommand.begin(run, steps, "add_node " + spare.get().name(), answer);
         } else {
-            answer.last("no machine is left");
+            answer.error("no machine is left");
         }
     }
 

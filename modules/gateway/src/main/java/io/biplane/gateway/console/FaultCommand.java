@@ -30,7 +30,7 @@ final class FaultCommand implements ConsoleCommand {
     @Override
     public void perform(String rest, Answer answer) {
         if (rest.isBlank()) {
-            answer.last(HELP);
+            answer.error(HELP);
         } else {
             begin(run, steps, rest, answer);
         }
@@ -43,7 +43,7 @@ final class FaultCommand implements ConsoleCommand {
             answer.last(step.id() + remedy(step));
             run.begin(step);
         } catch (InvalidScenario invalid) {
-            answer.last(invalid.problems().stream()
+            answer.error(invalid.problems().stream()
                     .map(FaultCommand::words)
                     .collect(Collectors.joining("\n")));
         }

@@ -27,10 +27,14 @@ final class Statement {
     }
 
     void perform(String where, String sql, Answer answer) {
-        boolean isAsked = cluster.runSql(where, sql, result -> answer.last(ResultTable.of(result)))
+        boolean isAsked = cluster.runSql(
+                        where,
+                        sql,
+                        result -> answer.say(
+                                ResultTable.of(result), result.error().isPresent()))
                 .isPresent();
         if (!isAsked) {
-            answer.last("no node is up");
+            answer.error("no node is up");
         }
     }
 }

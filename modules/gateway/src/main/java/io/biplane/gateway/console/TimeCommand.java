@@ -66,7 +66,7 @@ final class TimeCommand implements ConsoleCommand {
         } else if (rest.startsWith("run ")) {
             runFor(rest.substring(4).strip(), answer);
         } else {
-            answer.last(HELP);
+            answer.error(HELP);
         }
     }
 
@@ -90,7 +90,7 @@ final class TimeCommand implements ConsoleCommand {
 
     private void speed(double factor, Answer answer) {
         if (factor < SLOWEST) {
-            answer.last("slower than x" + SLOWEST + " is a pause");
+            answer.error("slower than x" + SLOWEST + " is a pause");
             return;
         }
         isMax = false;
@@ -114,7 +114,7 @@ final class TimeCommand implements ConsoleCommand {
                 answer.last(now());
             });
         } catch (BadValue wrong) {
-            answer.last("'" + duration + "' is no duration such as 60s or 5m");
+            answer.error("'" + duration + "' is no duration such as 60s or 5m");
         }
     }
 }

@@ -27,7 +27,7 @@ final class VirtualClusterCommand implements ConsoleCommand {
         if (rest.equals("ls") || rest.isEmpty()) {
             statement.perform("system", "SHOW VIRTUAL CLUSTERS", answer);
         } else if (!named.matches()) {
-            answer.last(HELP);
+            answer.error(HELP);
         } else if (named.group(1).equals("use")) {
             statement.use(named.group(2));
             answer.last("statements typed here go to " + statement.virtualCluster());

@@ -35,7 +35,7 @@ public final class DemoEngine implements LiveEngine {
     private static final long LOOK_NANOS = 50_000_000;
 
     @Override
-    public void demo(DemoRequest request, Terminal terminal) {
+    public boolean demo(DemoRequest request, Terminal terminal) {
         DemoScenario scenario =
                 DemoScenario.of(request.cluster(), request.access().password().isPresent());
         SessionPlan plan = new SessionPlan(
@@ -57,7 +57,7 @@ public final class DemoEngine implements LiveEngine {
                             .certificates()
                             .orElse(own.path().resolve("certs")));
             Endpoints endpoints = endpoints(request, scenario.nodes(), certificate);
-            serve(
+            return serve(
                     request,
                     new Served(
                             plan, endpoints, recording, certificate.map(ServerCertificate::fileIn)),
@@ -111,9 +111,10 @@ public final class DemoEngine implements LiveEngine {
     private record Served(
             SessionPlan plan, Endpoints endpoints, Path recording, Optional<Path> certificate) {}
 
-    private static void serve(DemoRequest request, Served served, Terminal terminal)
+    private static boolean serve(DemoRequest request, Served served, Terminal terminal)
             throws IOException {
         Prompt prompt = new Prompt(terminal);
+        boolean isWell = true;
         try (LiveSession session =
                 new LiveSession(served.plan(), served.endpoints(), served.recording(), prompt)) {
             Banner banner =
@@ -126,10 +127,11 @@ public final class DemoEngine implements LiveEngine {
                 terminal.err().flush();
                 prompt.read(session);
             } else {
-                request.statements().forEach(statement -> prompt.perform(session, statement));
+                isWell = prompt.perform(session, request.statements());
             }
         }
         prompt.rethrow();
+        return isWell;
     }
 
     @Override

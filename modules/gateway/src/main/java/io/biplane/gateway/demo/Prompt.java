@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -38,6 +40,9 @@ final class Prompt implements LiveSession.Listener {
     /** What has stopped the simulation. */
     private final AtomicReference<Throwable> stoppedBy = new AtomicReference<>();
 
+    /** Whether any line was answered with an error. */
+    private final AtomicBoolean hasErred = new AtomicBoolean();
+
     /** Shared between threads; guarded by itself. */
     private static final class State {
         /** Number of the line that is waited for. */
@@ -59,6 +64,9 @@ final class Prompt implements LiveSession.Listener {
             if (!output.text().isEmpty()) {
                 terminal.out().print(output.text() + "\n");
                 terminal.out().flush();
+            }
+            if (output.isError()) {
+                hasErred.set(true);
             }
             if (output.isLast() && output.line() == state.line) {
                 state.isAnswered = true;
@@ -98,9 +106,16 @@ final class Prompt implements LiveSession.Listener {
         }
     }
 
-    /** Types a line and waits for its answer, however long that takes, unless time is paused. */
-    void perform(LiveSession session, String line) {
-        perform(session, line, Long.MAX_VALUE);
+    /**
+     * Types lines, and waits for each answer, however long that takes, unless time is paused.
+     *
+     * @return false if one was answered with an error; the rest is left out then
+     */
+    boolean perform(LiveSession session, List<String> lines) {
+        for (int i = 0; i < lines.size() && !hasErred.get(); i++) {
+            perform(session, lines.get(i), Long.MAX_VALUE);
+        }
+        return !hasErred.get();
     }
 
     /** Types a line and waits for its answer, unless something else has to be typed before. */

@@ -12,9 +12,10 @@ public interface LiveEngine {
     /**
      * Serves a cluster until its user has enough.
      *
+     * @return false if one of the request's statements has failed
      * @throws CannotServe when what was asked for cannot be had
      */
-    void demo(DemoRequest request, Terminal terminal);
+    boolean demo(DemoRequest request, Terminal terminal);
 
     /** Whether a file is the recording of a session. */
     boolean isRecording(Path file);
