@@ -2,13 +2,17 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.cli.process.FreshJvm;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -285,6 +289,50 @@ class SeedsTest {
                 .contains("draws what cannot happen");
         assertThat(Files.readAllLines(folder.resolve("store/current/results.jsonl")))
                 .hasSize(64);
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void when_suchASeedIsLeftToAWorker_then_theSwarmEndsOverIt() throws Exception {
+        Path drawn = Files.writeString(folder.resolve("drawn.yaml"), """
+                scenario: drawn
+                horizon: 100ms
+                warmup: 0s
+                clusters: { e: { nodes: 1, storage: heap } }
+                timeline: [{ at: 10ms..150ms, mark: here }]
+                """);
+        String all = seedsOfWhichThe65thCannotHappen(drawn);
+        String address;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            address = "127.0.0.1:" + free.getLocalPort();
+        }
+        AtomicLong now = new AtomicLong();
+        Session hurried =
+                session().with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
+        List<String> command = FreshJvm.command("io.biplane.cli.Main");
+        command.addAll(List.of("worker", "--join", address, "--jobs=1", "--out=" + folder));
+        Process worker = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("worker.txt").toFile())
+                .start();
+        try {
+            int code = hurried.run(
+                    "swarm",
+                    "" + drawn,
+                    "--seeds",
+                    all,
+                    "--budget=45s",
+                    "--jobs=0",
+                    "--repeat=0",
+                    "--bind",
+                    address);
+
+            assertThat(code).as(hurried.out() + hurried.err()).isEqualTo(4);
+            assertThat(hurried.out()).contains("draws what cannot happen");
+        } finally {
+            worker.destroyForcibly().waitFor();
+        }
     }
 
     private String seedsOfWhichThe65thCannotHappen(Path drawn) {

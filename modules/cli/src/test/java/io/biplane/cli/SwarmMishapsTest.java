@@ -181,6 +181,26 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void what_a_variant_has_broken_stands_when_the_budget_ends_in_the_next() throws IOException {
+        String two = file("two.yaml", BROKEN + "compare: { horizon: [1s, 2s] }\n");
+        AtomicLong now = new AtomicLong();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        RunObserver slow = new RunObserver() {
+            @Override
+            public void variantEnded(VariantResult result) {
+                now.set(3_600_000_000_000L);
+            }
+        };
+        Session session = new Session()
+                .with("BIPLANE_OUT", folder.resolve("store").toString())
+                .with(now::get)
+                .with((request, observer) -> real.run(request, slow));
+
+        assertThat(told(session, 1, two, "--seeds=1", "--budget=1m"))
+                .contains("kv.p99 < 1us", "not run in a fresh process");
+    }
+
+    @Test
     void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
         // The leaseholder answers a few reads before all clients wait for writes.
         String text = """

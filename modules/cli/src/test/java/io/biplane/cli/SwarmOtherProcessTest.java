@@ -65,6 +65,22 @@ class SwarmOtherProcessTest {
         }
     }
 
+    /** Has no room in any other process. */
+    static final class Greedy implements Workload {
+        @Override
+        public List<String> schema() {
+            return new Fatal().schema();
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            if (!IS_FIRST_PROCESS.get()) {
+                throw new OutOfMemoryError("planted");
+            }
+            return new Fatal().next(client, number, random);
+        }
+    }
+
     /** Finds a fault in the process of the tests alone, as one with a static field may. */
     static final class Leaky implements HistoryChecker {
         @Override
@@ -184,5 +200,30 @@ class SwarmOtherProcessTest {
                             + " worker from the swarm's");
             assertThat(heard.lines()).isEmpty();
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_process_that_runs_out_of_memory_has_not_diverged() throws Exception {
+        Session session = new Session();
+        String text = SMALL.replace(Fatal.class.getName(), Greedy.class.getName())
+                + "expect: { overall: { kv.max: < 1ms } }\n";
+
+        assertThat(gate(session, text)).as(session.out() + session.err()).isEqualTo(1);
+        assertThat(session.err()).contains("ran out of memory");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_shrunk_file_whose_second_process_dies_has_not_diverged() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("small.yaml"), SMALL + "expect: { overall: { kv.max: < 1ms } }\n");
+        Session session = new Session();
+
+        int code = session.run(
+                "shrink", "" + file, "--budget=1s", "--out=" + folder.resolve("less.yaml"));
+
+        assertThat(code).as(session.err()).isEqualTo(3);
+        assertThat(session.err()).contains("has died");
     }
 }

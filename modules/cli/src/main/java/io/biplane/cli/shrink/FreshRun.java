@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a scenario file in a virtual machine of its own, which shares nothing with the one that
@@ -18,6 +20,8 @@ import java.util.Locale;
 public final class FreshRun {
     /** Before each mark; whoever logs to standard output does not begin a line so. */
     private static final String MARK = "mark ";
+
+    private static final long POLL_MILLIS = 100;
 
     private FreshRun() {}
 
@@ -44,19 +48,42 @@ public final class FreshRun {
         return (digests + " " + run.crash() + " " + run.failures()).replaceAll("\\s+", " ");
     }
 
-    /** The marks of a file's runs, so many, in a new process with this one's flags. */
-    static List<String> of(Path file, String buildId, int times) throws IOException {
+    /**
+     * The marks of a file's runs, so many, in a new process with this one's flags; fewer if that
+     * dies, or is ended.
+     *
+     * @param interrupted polled while it runs; once true, it is ended
+     */
+    static List<String> of(Path file, String buildId, int times, BooleanSupplier interrupted)
+            throws IOException {
         List<String> command = Dependent.command(FreshRun.class.getName());
         command.addAll(List.of(file.toString(), buildId, String.valueOf(times)));
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Path output = Files.createTempFile("biplane-marks", ".txt");
         try {
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            await(
+                    new ProcessBuilder(command)
+                            .redirectOutput(output.toFile())
+                            .redirectError(ProcessBuilder.Redirect.DISCARD)
+                            .start(),
+                    interrupted);
+            return new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(MARK))
                     .map(line -> line.substring(MARK.length()))
                     .toList();
+        } finally {
+            Files.deleteIfExists(output);
+        }
+    }
+
+    private static void await(Process process, BooleanSupplier interrupted) {
+        try {
+            boolean isOver = false;
+            while (!isOver && !interrupted.getAsBoolean()) {
+                isOver = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
         } finally {
             process.destroyForcibly();
         }

@@ -13,11 +13,11 @@ import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Shrinks one failing run from its first run to the file that is left, and tells how it goes. */
 final class Shrinking {
@@ -103,13 +103,13 @@ final class Shrinking {
         writeOthers(trials.others());
         environment.out().print(title + "\n");
         told.forEach(line -> environment.out().print("  " + line + "\n"));
-        boolean isSure = isInterrupted || isConfirmed(text);
+        ExitCode confirmed = isInterrupted ? ExitCode.INTERRUPTED : confirm(text);
         environment.out().print("written  " + result.path() + "\nreplay   " + replay + "\n");
         environment.out().flush();
         if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED;
         }
-        return isSure ? ExitCode.OK : ExitCode.DIVERGED;
+        return confirmed;
     }
 
     private void writeOthers(Map<FailureClass, String> others) throws IOException {
@@ -126,18 +126,27 @@ final class Shrinking {
     }
 
     /** Whether a process that knows nothing of this one sees the same run, again and again. */
-    private boolean isConfirmed(String text) throws IOException {
-        Optional<Judged> own = judge.run(text, environment.interruption()::isRequested);
+    private ExitCode confirm(String text) throws IOException {
+        BooleanSupplier interrupted = environment.interruption()::isRequested;
+        Optional<Judged> own = judge.run(text, interrupted);
         if (own.isEmpty()) {
-            return false;
+            return ExitCode.DIVERGED;
         }
         String mark = FreshRun.mark(own.get().run());
-        List<String> fresh = FreshRun.of(result.path(), judge.buildId(), CONFIRMATIONS);
-        boolean isSame = fresh.equals(Collections.nCopies(CONFIRMATIONS, mark));
-        if (!isSame && !environment.interruption().isRequested()) {
+        List<String> fresh =
+                FreshRun.of(result.path(), judge.buildId(), CONFIRMATIONS, interrupted);
+        if (interrupted.getAsBoolean()) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (!fresh.stream().allMatch(mark::equals)) {
             say("a new process sees another run of " + result.path() + ": " + fresh + ", and not "
                     + mark);
+            return ExitCode.DIVERGED;
         }
-        return isSame;
+        if (fresh.size() < CONFIRMATIONS) {
+            say("the process that was to confirm " + result.path() + " has died; replay it");
+            return ExitCode.INCONCLUSIVE;
+        }
+        return ExitCode.OK;
     }
 }

@@ -41,7 +41,8 @@ record Confirming(
         Path own = folder.resolve(asked.storeOf(run));
         try {
             refuseChanged(run, own);
-            Confirmation seen = process.confirm(run.run().orElseThrow(), all, own);
+            Confirmation seen =
+                    process.confirm(run.run().orElseThrow(), all, own, order.seedBudgetNanos());
             if (seen == Confirmation.DIFFERENT) {
                 refuseChanged(run, own);
             }

@@ -26,6 +26,12 @@ import java.util.regex.Pattern;
  * @param interrupted polled while it runs; once true, it is ended
  */
 record FreshProcess(BooleanSupplier interrupted) {
+    /** What a process that confirms a failure gets beyond a budget. Our choice. */
+    static final long SPARE_NANOS = 60_000_000_000L;
+
+    /** A fresh process with a whole report takes about so many times as long for a run. */
+    private static final int SLOWER = 3;
+
     private static final long POLL_MILLIS = 100;
 
     /** Where the log of a run says that it has stopped. */
@@ -37,16 +43,22 @@ record FreshProcess(BooleanSupplier interrupted) {
      * @param run that was broken
      * @param arguments of {@code biplane run} that make it
      * @param store folder for its report; made
-     * @throws IOException when the other process left neither results nor word of a crash
+     * @param seedBudgetNanos what the run had here; a variant that it has cut off may never end
+     * @throws IOException when the other process left neither results nor word of a crash, ran out
+     *     of memory, or took too long
      */
-    SwarmRun.Confirmation confirm(SeedRun run, List<String> arguments, Path store)
+    SwarmRun.Confirmation confirm(
+            SeedRun run, List<String> arguments, Path store, long seedBudgetNanos)
             throws IOException {
         Files.createDirectories(store);
         List<String> command = Dependent.command("io.biplane.cli.Main");
         command.add("run");
         command.addAll(arguments);
         command.addAll(List.of("--out", store.toString(), "--quiet", "--color", "never"));
-        OptionalInt code = exitCode(command, store.resolve("output.txt"));
+        OptionalInt code = exitCode(
+                command,
+                store.resolve("output.txt"),
+                (SLOWER * (seedBudgetNanos / 1_000_000) + SPARE_NANOS / 1_000_000));
         // "current" points to the run even when it did not come to its end.
         return code.isPresent()
                 ? compare(run, store.resolve("current"), code.getAsInt())
@@ -63,11 +75,12 @@ record FreshProcess(BooleanSupplier interrupted) {
         command.add(runs.asked().toString());
         command.add(runs.made().toString());
         command.add(String.valueOf(threadCount));
-        return exitCode(command, output).orElse(0) != 0;
+        return exitCode(command, output, Long.MAX_VALUE).orElse(0) != 0;
     }
 
     /** Empty when it was ended from here. */
-    private OptionalInt exitCode(List<String> command, Path output) throws IOException {
+    private OptionalInt exitCode(List<String> command, Path output, long limitMillis)
+            throws IOException {
         if (interrupted.getAsBoolean()) {
             return OptionalInt.empty();
         }
@@ -76,10 +89,18 @@ record FreshProcess(BooleanSupplier interrupted) {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            // Counted, so that a machine that sleeps uses none of it.
+            for (long waited = 0;
+                    !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    waited += POLL_MILLIS) {
                 if (interrupted.getAsBoolean()) {
                     process.destroy();
                     return OptionalInt.empty();
+                }
+                if (waited > limitMillis) {
+                    process.destroyForcibly();
+                    throw new IOException("its process was ended after " + limitMillis / 1000
+                            + " s; give a longer --seed-budget, unless it hangs");
                 }
             }
             return OptionalInt.of(process.exitValue());
@@ -101,6 +122,10 @@ record FreshProcess(BooleanSupplier interrupted) {
         if (line.filter(whole -> !whole.isInterrupted()).isEmpty() && !isStopped) {
             throw new IOException("its process ended with " + exitCode
                     + " before the run did; what it said is in output.txt there");
+        }
+        if (run.ending() != SeedRun.Ending.CRASHED
+                && logged.contains(OutOfMemoryError.class.getName())) {
+            throw new IOException("its process, which keeps more of a run, ran out of memory");
         }
         if (exitCode == ExitCode.USAGE.number()) {
             throw new IOException(

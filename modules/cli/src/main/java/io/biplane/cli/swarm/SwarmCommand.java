@@ -12,6 +12,9 @@ import io.biplane.cli.seeds.SeedList;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.testbed.runner.swarm.Swarm;
+import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.runner.sweep.SeedRun;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -149,5 +152,36 @@ public final class SwarmCommand implements Callable<Integer> {
                 throw drawn;
             }
         }
+    }
+
+    /** What a swarm has come to. */
+    static ExitCode code(Swarm swarm, List<String> missed, boolean isInterrupted) {
+        if (isInterrupted) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (swarm.runs().stream()
+                .flatMap(run -> run.run().stream())
+                .anyMatch(run -> run.ending() == SeedRun.Ending.CRASHED)) {
+            return ExitCode.INTERNAL;
+        }
+        if (!swarm.diverged().isEmpty()) {
+            return ExitCode.DIVERGED;
+        }
+        if (swarm.share(SwarmRun.Verdict.BROKEN).count() > 0) {
+            return ExitCode.BROKEN;
+        }
+        return missed.isEmpty() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+    }
+
+    /** The same as its verdict. */
+    static String word(ExitCode code) {
+        return switch (code) {
+            case OK -> "HELD";
+            case INCONCLUSIVE -> "INCONCLUSIVE";
+            case BROKEN, INTERNAL -> "BROKEN";
+            case DIVERGED -> "DIVERGED";
+            case INTERRUPTED -> "INTERRUPTED";
+            case BAD_SCENARIO, USAGE -> throw new IllegalArgumentException("" + code);
+        };
     }
 }

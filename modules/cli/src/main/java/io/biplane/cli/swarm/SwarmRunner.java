@@ -24,7 +24,6 @@ import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,9 +35,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** Runs a swarm: orders the runs, has failures confirmed, prints, and has the files written. */
 final class SwarmRunner {
@@ -107,7 +108,8 @@ final class SwarmRunner {
                     new SwarmConsole(environment.out(), environment.err(), options());
             console.started(none);
             Cost cost = new Cost();
-            Watch watch = new Watch(confirming(none, plan, folder), journal, console, startedAt);
+            Watch watch =
+                    new Watch(confirming(none, plan, folder, until), journal, console, startedAt);
             watch.resume(plan);
             Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
@@ -155,8 +157,9 @@ final class SwarmRunner {
         }
     }
 
-    private Confirming confirming(Swarm asked, Plan plan, RunFolder folder) {
-        FreshProcess process = new FreshProcess(environment.interruption()::isRequested);
+    private Confirming confirming(Swarm asked, Plan plan, RunFolder folder, long until) {
+        FreshProcess process = new FreshProcess(() -> environment.interruption().isRequested()
+                || environment.nanos().getAsLong() - FreshProcess.SPARE_NANOS > until);
         return new Confirming(
                 asked, plan.order(), changes.arguments(), folder.path(), process, this::tell);
     }
@@ -256,15 +259,21 @@ final class SwarmRunner {
         }
 
         AtomicBoolean isBroken = new AtomicBoolean();
+        BooleanSupplier isLate = () -> environment.nanos().getAsLong() > until;
         BooleanSupplier isOver = () -> environment.interruption().isRequested()
                 || isBroken.get()
+                || !watch.impossible.isEmpty()
                 || classBudget.spentBy().isPresent()
-                || environment.nanos().getAsLong() > until;
-        SwarmCoordinator.Work work = new SwarmCoordinator.Work(
-                buildId(),
-                plan.order(),
-                number -> orders.job(number, generations.drawsOf(number)),
-                leases);
+                || isLate.getAsBoolean();
+        IntFunction<Workers.Job> jobs = number ->
+                job(orders.file(number), orders.seed(number), generations.drawsOf(number));
+        IntFunction<ToWorker.Job> leased = number -> {
+            // Its worker would end over it, and so would each that came next.
+            Workers.impossible(jobs.apply(number)).ifPresent(watch::cannotGoOn);
+            return orders.job(number, generations.drawsOf(number));
+        };
+        SwarmCoordinator.Work work =
+                new SwarmCoordinator.Work(buildId(), plan.order(), leased, leases);
         // First: it waits for the thread that warms up, beside which logging cannot be set up.
         ScenarioEngine engine = cost.of(environment.engine().get());
         try (Visitors visitors = new Visitors(
@@ -273,18 +282,11 @@ final class SwarmRunner {
                 learn.andThen(watch::settle),
                 isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
-            new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos())
-                    .run(
-                            number -> job(
-                                    orders.file(number),
-                                    orders.seed(number),
-                                    generations.drawsOf(number)),
-                            leases,
-                            threads,
-                            note.andThen(watch::ended));
+            new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos(), isLate)
+                    .run(jobs, leases, threads, note.andThen(watch::ended));
             leases.awaitAll(isOver);
         } catch (Workers.ImpossibleDraw drawn) {
-            watch.impossible.add("draws: " + drawn.getMessage());
+            watch.cannotGoOn(drawn);
         }
         classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
         return leases;
@@ -371,8 +373,9 @@ final class SwarmRunner {
     private ExitCode end(
             Swarm swarm, List<String> missed, RunFolder folder, SwarmConsole console, String speed)
             throws IOException {
-        ExitCode code = code(swarm, missed);
-        String verdict = word(code);
+        ExitCode code =
+                SwarmCommand.code(swarm, missed, environment.interruption().isRequested());
+        String verdict = SwarmCommand.word(code);
         SwarmFiles.write(swarm, verdict, missed, folder.path());
         folder.log(environment.now().get(), verdict + ", " + speed);
         folder.complete(environment.now().get());
@@ -384,35 +387,6 @@ final class SwarmRunner {
         return code;
     }
 
-    private ExitCode code(Swarm swarm, List<String> missed) {
-        if (environment.interruption().isRequested()) {
-            return ExitCode.INTERRUPTED;
-        }
-        if (swarm.runs().stream()
-                .flatMap(run -> run.run().stream())
-                .anyMatch(run -> run.ending() == SeedRun.Ending.CRASHED)) {
-            return ExitCode.INTERNAL;
-        }
-        if (!swarm.diverged().isEmpty()) {
-            return ExitCode.DIVERGED;
-        }
-        if (swarm.share(SwarmRun.Verdict.BROKEN).count() > 0) {
-            return ExitCode.BROKEN;
-        }
-        return missed.isEmpty() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
-    }
-
-    private static String word(ExitCode code) {
-        return switch (code) {
-            case OK -> "HELD";
-            case INCONCLUSIVE -> "INCONCLUSIVE";
-            case BROKEN, INTERNAL -> "BROKEN";
-            case DIVERGED -> "DIVERGED";
-            case INTERRUPTED -> "INTERRUPTED";
-            case BAD_SCENARIO, USAGE -> throw new IllegalArgumentException("" + code);
-        };
-    }
-
     /** Keeps, writes down and prints each run that is over. */
     private final class Watch {
         private final Confirming confirming;
@@ -421,7 +395,7 @@ final class SwarmRunner {
         private final long startedAtNanos;
         private final List<SwarmRun> runs = new ArrayList<>();
         /** The draw that has ended the swarm, if one has. */
-        private final List<String> impossible = new ArrayList<>();
+        private final List<String> impossible = new CopyOnWriteArrayList<>();
 
         Watch(Confirming confirming, Journal journal, SwarmConsole console, long startedAtNanos) {
             this.confirming = confirming;
@@ -444,6 +418,12 @@ final class SwarmRunner {
         private boolean isOver() {
             return environment.interruption().isRequested()
                     || environment.nanos().getAsLong() - startedAtNanos > flags.budgetNanos();
+        }
+
+        void cannotGoOn(Workers.ImpossibleDraw drawn) {
+            if (impossible.isEmpty()) {
+                impossible.add("draws: " + drawn.getMessage());
+            }
         }
 
         void ended(SwarmRun run) {

@@ -32,11 +32,25 @@ import java.util.function.LongSupplier;
  *     running seeds are given up and no other begins
  * @param nanos wall-clock nanoseconds
  * @param seedBudgetNanos for one run
+ * @param isLate whether it is over because the whole budget has ended: nobody makes a run again
+ *     then, so what it has broken stands
  */
 record Workers(
-        ScenarioEngine engine, BooleanSupplier isOver, LongSupplier nanos, long seedBudgetNanos) {
+        ScenarioEngine engine,
+        BooleanSupplier isOver,
+        LongSupplier nanos,
+        long seedBudgetNanos,
+        BooleanSupplier isLate) {
     /** Holder of what this process makes. */
     private static final String HERE = "coordinator";
+
+    Workers(
+            ScenarioEngine engine,
+            BooleanSupplier isOver,
+            LongSupplier nanos,
+            long seedBudgetNanos) {
+        this(engine, isOver, nanos, seedBudgetNanos, () -> false);
+    }
 
     /**
      * A run to make.
@@ -98,7 +112,11 @@ record Workers(
         // A thread that fails keeps its lease, for which the others would wait for ever.
         AtomicBoolean hasFailed = new AtomicBoolean();
         Workers together = new Workers(
-                engine, () -> hasFailed.get() || isOver.getAsBoolean(), nanos, seedBudgetNanos);
+                engine,
+                () -> hasFailed.get() || isOver.getAsBoolean(),
+                nanos,
+                seedBudgetNanos,
+                isLate);
         try (VariantThreads threads = VariantThreads.of(threadCount)) {
             for (int thread = 0; thread < threadCount; thread++) {
                 FutureTask<Void> task = new FutureTask<>(() -> {
@@ -114,6 +132,8 @@ record Workers(
                 tasks.add(task);
                 threads.executor().execute(task);
             }
+            // Another thread may be confirming a failure, which must not be lost.
+            tasks.forEach(Workers::awaitEnd);
             tasks.forEach(Workers::await);
         }
     }
@@ -149,7 +169,9 @@ record Workers(
             if (result.verdict() != RunVerdict.INTERRUPTED) {
                 return Optional.of(SwarmRun.of(job.file(), result));
             }
-            return isOver.getAsBoolean() ? Optional.empty() : Optional.of(cutShort(job, result));
+            return Optional.of(cutShort(job, result))
+                    .filter(run -> !isOver.getAsBoolean()
+                            || isLate.getAsBoolean() && run.verdict() == SwarmRun.Verdict.BROKEN);
         } catch (RunCrashed crash) {
             return Optional.of(SwarmRun.of(job.file(), header, crash));
         } catch (RuntimeException failure) {
@@ -168,6 +190,16 @@ record Workers(
         }
     }
 
+    /** Why a run cannot be made, for one that is left to a worker; empty when it can. */
+    static Optional<ImpossibleDraw> impossible(Job job) {
+        try {
+            headerOf(job);
+            return Optional.empty();
+        } catch (ImpossibleDraw drawn) {
+            return Optional.of(drawn);
+        }
+    }
+
     /** What a variant has broken stands, though the budget ended in a later one. */
     private static SwarmRun cutShort(Job job, RunResult result) {
         RunResult finished = RunResult.of(
@@ -178,6 +210,16 @@ record Workers(
         return finished.verdict() == RunVerdict.FAILED
                 ? SwarmRun.of(job.file(), finished)
                 : SwarmRun.ranOut(job.file(), job.seed());
+    }
+
+    private static void awaitEnd(FutureTask<Void> task) {
+        try {
+            task.get();
+        } catch (ExecutionException failed) {
+            // Thrown when all have ended.
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void await(FutureTask<Void> task) {

@@ -1,5 +1,6 @@
 package io.biplane.cli.swarm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.clustered.lease.Leases;
@@ -7,14 +8,18 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /** Threads of a swarm end together. */
@@ -46,5 +51,39 @@ class WorkersTest {
         Workers workers = new Workers(crashing, () -> false, () -> 0, 1);
 
         assertThatThrownBy(() -> workers.run(jobs, leases, 2, run -> {})).isSameAs(fatal);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void an_error_in_one_thread_waits_for_the_run_that_another_settles() throws Exception {
+        ScenarioFile file = ScenarioFile.parse(
+                "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
+        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "build", List.of());
+        Phaser both = new Phaser(2);
+        ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
+        IntFunction<Workers.Job> jobs = number -> {
+            threads.add(Thread.currentThread().getId());
+            both.arriveAndAwaitAdvance();
+            if (Thread.currentThread().getId() == threads.first()) {
+                both.arriveAndAwaitAdvance();
+                throw new IllegalArgumentException("while the other settles");
+            }
+            return new Workers.Job(file.file(), number, List.of(), () -> header);
+        };
+        Leases leases = new Leases(2, Set.of());
+        leases.open(2);
+        ScenarioEngine crashing = (request, observer) -> {
+            throw new IllegalStateException("a result like any other");
+        };
+        CompletableFuture<Boolean> isSettled = new CompletableFuture<>();
+        Consumer<SwarmRun> slowly = run -> {
+            both.arriveAndAwaitAdvance();
+            isSettled.completeOnTimeout(true, 200, TimeUnit.MILLISECONDS).join();
+        };
+
+        assertThatThrownBy(() ->
+                        new Workers(crashing, () -> false, () -> 0, 1).run(jobs, leases, 2, slowly))
+                .hasMessage("while the other settles");
+        assertThat(isSettled).isDone();
     }
 }
