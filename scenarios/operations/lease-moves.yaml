@@ -30,4 +30,6 @@ expect:
   sometimes: [lease_transferred, leader_changed, leader_stepped_down, redirected]
   overall: { kv.errors: 0, kv.unavailable: < 1s, kv.max: < 1s }
   as_written:
+    # The first statements of clients alone have about ten.
+    overall: { redirected: ">= 30" }
     after: { kv.p99: < 2x before }

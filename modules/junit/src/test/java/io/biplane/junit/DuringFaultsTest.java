@@ -137,6 +137,7 @@ class DuringFaultsTest {
     void a_decommissioned_node_stays_down_when_all_is_healed(
             Chaos chaos, SimClock clock, Cluster cluster) {
         clock.await(chaos.inject("decommission: n4")::isOver).within("10m");
+        assertThat(cluster.node("n4").isLive()).isFalse();
         chaos.kill("[n1, n4]");
         chaos.healAll();
 

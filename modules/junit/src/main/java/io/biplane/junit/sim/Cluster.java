@@ -17,7 +17,11 @@ public interface Cluster {
      */
     NodeStatus node(String node);
 
-    /** Whether a node that is up may serve a range now: {@code main.kv}, {@code main.kv/2}. */
+    /**
+     * Whether a node that is up has a valid lease of a range: {@code main.kv/2}, or {@code main.kv}
+     * for a table's first. It may be cut off, stuck or without a quorum: whether clients are served
+     * is told by {@link Load}.
+     */
     boolean hasLeaseholder(String range);
 
     /**

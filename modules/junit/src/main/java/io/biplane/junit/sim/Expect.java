@@ -21,8 +21,9 @@ public final class Expect {
     }
 
     /**
-     * Holds in at least one seed; otherwise the test fails, since it did not try what it is there
-     * for. So it does when no seed gets here, if the claim is a constant text.
+     * Holds in at least one seed, with any of the values that are compared; otherwise the test
+     * fails, since it did not try what it is there for. So it does when no seed gets here, if the
+     * claim is a constant text.
      */
     public static void sometimes(boolean condition, String claim) {
         Claims.sometimes(condition, claim);

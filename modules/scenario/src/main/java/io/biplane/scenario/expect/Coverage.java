@@ -23,7 +23,7 @@ public record Coverage(
     public enum Word {
         LEASE_TRANSFERRED("lease.transferred", "a lease was handed over"),
         LEASE_ACQUIRED("lease.acquired", "a lease was taken"),
-        LEASE_EXPIRED("lease.expired", "a lease ran out"),
+        LEASE_EXPIRED("lease.expired", "a node took the lease of another, which had run out"),
         LEADER_CHANGED("raft.leader", "a Raft group got a new leader"),
         LEADER_STEPPED_DOWN("raft.stepdown", "a Raft leader gave up"),
         SNAPSHOT_SENT(
@@ -37,7 +37,8 @@ public record Coverage(
         DISK_STOPPED("disk.ended_process", "a node ended itself over its disk"),
         NODE_JOINED("node.joined", "a new node joined the cluster"),
         SESSION_MOVED("session.moved", "a client's session was re-made on another node"),
-        SESSION_CLOSED("session.closed", "a SQL session was closed"),
+        SESSION_CLOSED(
+                "session.closed", "a server closed a SQL session; one that dies closes none"),
         TENANT_CRASHED("tenant.crashed", "the SQL server of a virtual cluster failed"),
         TENANT_STARTED("tenant.started", "the SQL server of a virtual cluster came up"),
         DRAINED("drain.done", "a drain ended with nothing remaining"),

@@ -28,4 +28,17 @@ final class IdleFaultsTest {
                 .hasSize(expected.isEmpty() ? 0 : 1)
                 .allMatch(note -> note.contains(expected));
     }
+
+    @ParameterizedTest
+    @CsvSource({"n3, 1", "all_nodes, 1", "n4, 0"})
+    void waiting_for_a_node_that_is_live_from_the_beginning_is_noted(String node, int notes)
+            throws Exception {
+        String text = "scenario: s\nclusters: { e: { nodes: 3, spare_nodes: 1 } }\n"
+                + "timeline: [{ at: 1s, add_node: n4 }, { when: live(" + node + "), mark: back }]";
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(notes)
+                .allMatch(note -> note.contains("is live when the run begins"));
+    }
 }

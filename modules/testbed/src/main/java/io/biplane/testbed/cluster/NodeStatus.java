@@ -37,9 +37,14 @@ public record NodeStatus(
      */
     public record Ranges(int leases, int leaders, int replicas) {}
 
-    /** Whether it has come up, and its liveness record has not run out. */
+    /**
+     * Whether it has come up, is a member, and its liveness record has not run out; it may drain.
+     */
     public boolean isLive() {
-        return isReady && shown != NodeState.UNAVAILABLE && shown != NodeState.DEAD;
+        return isReady
+                && shown != NodeState.UNAVAILABLE
+                && shown != NodeState.DEAD
+                && shown != NodeState.DECOMMISSIONED;
     }
 
     /**

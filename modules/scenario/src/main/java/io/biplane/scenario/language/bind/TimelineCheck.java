@@ -9,6 +9,7 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -69,6 +70,7 @@ final class TimelineCheck {
         for (TimelineStep step : steps) {
             checkRing(step, clusters);
             checkSpares(step, clusters);
+            checkLive(step, clusters);
             checkActor(step, clusters);
         }
         for (ClusterNames names : clusters.names()) {
@@ -235,6 +237,22 @@ final class TimelineCheck {
                                 + ": it is a spare machine, and no step starts a node on it",
                         "write a step 'add_node: " + name + "'");
             }
+        }
+    }
+
+    /** It reads like "when it is back", and fires before the node has gone. */
+    private void checkLive(TimelineStep step, Clusters clusters) {
+        if (step.trigger() instanceof StepTrigger.When when
+                && when.condition() instanceof Condition.Node node
+                && node.state() == Condition.NodeState.LIVE
+                && (node.node() instanceof Target.Group
+                        || node.node() instanceof Target.Named named
+                                && !clusters.spareMachines().contains(named.node()))) {
+            note(
+                    node.position(),
+                    node.node()
+                            + " is live when the run begins, so the step does not wait for that",
+                    "to wait until a node is back, write 'after:' and the id of the step that starts it");
         }
     }
 
