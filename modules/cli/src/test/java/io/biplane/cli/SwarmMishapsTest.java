@@ -198,6 +198,19 @@ class SwarmMishapsTest {
 
         assertThat(told(session, 1, two, "--seeds=1", "--budget=1m"))
                 .contains("kv.p99 < 1us", "not run in a fresh process");
+
+        AtomicLong made = new AtomicLong();
+        Session resumed = new Session();
+        told(
+                session(resumed, seed -> {
+                    made.incrementAndGet();
+                    resumed.interruption().signal();
+                }),
+                130,
+                two,
+                "--seeds=1",
+                "--resume=" + current());
+        assertThat(made).as("runs that are made again").hasValue(1);
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.clustered.message.ToWorker;
+import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -102,5 +105,26 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
     /** What a run is known by among those of a swarm. */
     static String name(String file, long seed) {
         return seed + " " + file;
+    }
+
+    /** Whether a run has come to its end, and no budget has cut off its later variants. */
+    boolean isWhole(SwarmRun run) {
+        if (run.verdict() != SwarmRun.Verdict.BROKEN) {
+            return run.run().isPresent();
+        }
+        SeedRun made = run.run().orElseThrow();
+        try {
+            ScenarioFile file = files.stream()
+                    .filter(one -> one.file().equals(run.file()))
+                    .findFirst()
+                    .orElseThrow();
+            return made.isStopped()
+                    || made.variants().size()
+                            == file.swarming(run.drawsOf())
+                                    .scenarios(run.seed())
+                                    .size();
+        } catch (InvalidScenario drawn) {
+            throw new IllegalStateException("seed " + run.seed() + " has run", drawn);
+        }
     }
 }

@@ -127,7 +127,7 @@ final class SwarmRunner {
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
-            leave(journal, swarm, code, isLate);
+            leave(journal, plan.orders(), swarm, code, isLate);
             return code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty()
                     ? ExitCode.BAD_SCENARIO
                     : code;
@@ -144,10 +144,10 @@ final class SwarmRunner {
     }
 
     /** It stays while anything is left to do, be it only what comes behind the last run. */
-    private void leave(Journal journal, Swarm swarm, ExitCode code, boolean isLate)
+    private void leave(Journal journal, Orders orders, Swarm swarm, ExitCode code, boolean isLate)
             throws IOException {
         boolean isWhole = swarm.runs().size() == swarm.wanted()
-                && swarm.runs().stream().allMatch(run -> run.run().isPresent())
+                && swarm.runs().stream().allMatch(orders::isWhole)
                 && !(isLate && swarm.runs().stream().anyMatch(Confirming::isOwed))
                 && !(flags.isGate() && (isLate || Repetition.missing(swarm) > 0));
         if (code == ExitCode.INTERRUPTED) {
@@ -213,7 +213,12 @@ final class SwarmRunner {
         List<SwarmRun> known = List.of();
         Optional<Path> earlier = flags.resume();
         if (earlier.isPresent()) {
-            known = Journal.in(earlier.get()).read(order.id(), numbers.keySet(), this::tell);
+            known =
+                    Journal.in(earlier.get())
+                            .read(order.id(), numbers.keySet(), this::tell)
+                            .stream()
+                            .filter(orders::isWhole)
+                            .toList();
             // A link such as store/current is about to point elsewhere.
             earlier = Optional.of(earlier.get().toRealPath());
         }

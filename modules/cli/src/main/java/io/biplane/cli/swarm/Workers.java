@@ -32,8 +32,8 @@ import java.util.function.LongSupplier;
  *     running seeds are given up and no other begins
  * @param nanos wall-clock nanoseconds
  * @param seedBudgetNanos for one run
- * @param isLate whether it is over because the whole budget has ended: nobody makes a run again
- *     then, so what it has broken stands
+ * @param isLate whether it is over because the whole budget has ended: what a run has broken stands
+ *     then
  */
 record Workers(
         ScenarioEngine engine,

@@ -52,7 +52,15 @@ class DemoFlagsTest {
     void when_nothingIsVirtualized_then_statementsGoToTheSystem() {
         Session session = new Session();
         int code = session.run(
-                "demo", "--insecure", "--nodes", "1", "--no-virtualized", "-e", "\\vc ls");
+                "demo",
+                "--insecure",
+                "--nodes",
+                "1",
+                "--no-virtualized",
+                "-e",
+                "\\vc ls",
+                "-e",
+                "\\q");
         assertThat(code).as(session.err()).isZero();
         assertThat(session.out()).contains("system").contains("(1 row)");
     }
@@ -156,7 +164,9 @@ class DemoFlagsTest {
     void when_aLineNeedsTimeThatIsPaused_then_theCommandSaysSoAndEnds() {
         Session session = new Session();
 
-        session.run("demo", "--nodes", "1", "-e", "\\time pause", "-e", "SELECT 1");
+        int code = session.run("demo", "--nodes", "1", "-e", "\\time pause", "-e", "SELECT 1");
+
+        assertThat(code).isEqualTo(1);
 
         assertThat(session.out()).contains("time is paused");
     }

@@ -109,13 +109,19 @@ final class Prompt implements LiveSession.Listener {
     /**
      * Types lines, and waits for each answer, however long that takes, unless time is paused.
      *
-     * @return false if one was answered with an error; the rest is left out then
+     * @return false if one was answered with an error, behind which the rest is left out, or the
+     *     last one not at all
      */
     boolean perform(LiveSession session, List<String> lines) {
-        for (int i = 0; i < lines.size() && !hasErred.get(); i++) {
-            perform(session, lines.get(i), Long.MAX_VALUE);
+        for (String line : lines) {
+            if (hasErred.get() || line.strip().equals("\\q")) {
+                break;
+            }
+            obey(session, line.strip(), Long.MAX_VALUE);
         }
-        return !hasErred.get();
+        synchronized (state) {
+            return !hasErred.get() && (state.isAnswered || state.line == 0);
+        }
     }
 
     /** Types a line and waits for its answer, unless something else has to be typed before. */
@@ -186,13 +192,13 @@ final class Prompt implements LiveSession.Listener {
             serve();
         }
         while (line.isPresent() && !line.get().equals("\\q")) {
-            obey(session, line.get());
+            obey(session, line.get(), terminal.isInteractive() ? TYPED_MILLIS : Long.MAX_VALUE);
             ask();
             line = next(typed);
         }
     }
 
-    private void obey(LiveSession session, String line) {
+    private void obey(LiveSession session, String line, long patienceMillis) {
         if (line.equals("\\?")) {
             Console.help().forEach(text -> terminal.out().print(text + "\n"));
             terminal.out().print(RECORD + "\n\\q    end\n");
@@ -203,7 +209,7 @@ final class Prompt implements LiveSession.Listener {
             session.recordAt(file);
             terminal.out().print("copying the recording to " + file + ", where it is to go on\n");
         } else if (!line.isEmpty()) {
-            perform(session, line, terminal.isInteractive() ? TYPED_MILLIS : Long.MAX_VALUE);
+            perform(session, line, patienceMillis);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * All operations of one load. Columns of primitives, in order of completion; four hundred thousand
@@ -28,7 +29,7 @@ public final class Samples {
         /**
          * Whether an answer takes at least as long as it took to be over; a refusal may be quick.
          */
-        private boolean isTimed() {
+        boolean isTimed() {
             return this != FAILED;
         }
     }
@@ -131,7 +132,7 @@ public final class Samples {
         return dueAgain(
                 atNanos,
                 sample -> doneAtNanos[sample] - atNanos > Silences.OUTAGE_NANOS_MIN
-                        && OUTCOMES[kinds[sample] % OUTCOMES.length] != Outcome.OK);
+                        && outcome(sample) != Outcome.OK);
     }
 
     private Samples dueAgain(long atNanos, IntPredicate isMeant) {
@@ -156,9 +157,7 @@ public final class Samples {
     public Samples withTimeouts(long endNanos, long timeoutNanos, long thinkNanos) {
         Samples worst = copy();
         for (int i = 0; i < count; i++) {
-            if (OUTCOMES[kinds[i] % OUTCOMES.length] == Outcome.UNANSWERED
-                    && doneAtNanos[i] >= endNanos
-                    && doneAtNanos[i] - dueAtNanos[i] - thinkNanos >= Silences.OUTAGE_NANOS_MIN) {
+            if (isCutOff(i, endNanos) && isLetDown(i, endNanos, thinkNanos)) {
                 worst.doneAtNanos[i] = Math.max(doneAtNanos[i], dueAtNanos[i] + timeoutNanos);
             }
         }
@@ -174,10 +173,8 @@ public final class Samples {
     public Samples withoutCutOff(long endNanos, long timeoutNanos) {
         Samples rest = new Samples(virtualCluster, load, isClosed);
         for (int i = 0; i < count; i++) {
-            Outcome outcome = OUTCOMES[kinds[i] % OUTCOMES.length];
-            if (outcome != Outcome.UNANSWERED
-                    || doneAtNanos[i] < endNanos
-                    || doneAtNanos[i] - dueAtNanos[i] >= timeoutNanos) {
+            Outcome outcome = outcome(i);
+            if (!isCutOff(i, endNanos) || doneAtNanos[i] - dueAtNanos[i] >= timeoutNanos) {
                 rest.add(
                         operations.get(kinds[i] / OUTCOMES.length),
                         dueAtNanos[i],
@@ -222,6 +219,10 @@ public final class Samples {
         return due;
     }
 
+    private Outcome outcome(int sample) {
+        return OUTCOMES[kinds[sample] % OUTCOMES.length];
+    }
+
     private boolean isIn(Window window, int sample) {
         long at = countsAt(sample);
         return window.fromNanos() <= at && at < window.untilNanos();
@@ -258,37 +259,9 @@ public final class Samples {
     private void addTo(Totals totals, String operation, Window window) {
         int wanted = wanted(operation);
         for (int i = 0; i < count; i++) {
-            if (!isMeant(wanted, i) || !isIn(window, i)) {
-                continue;
+            if (isMeant(wanted, i) && isIn(window, i)) {
+                totals.add(outcome(i), dueAtNanos[i], sentAtNanos[i], doneAtNanos[i]);
             }
-            int outcome = kinds[i] % totals.outcomes.length;
-            totals.outcomes[outcome]++;
-            if (OUTCOMES[outcome].isTimed()) {
-                totals.response.add(doneAtNanos[i] - dueAtNanos[i]);
-                if (sentAtNanos[i] >= 0) {
-                    totals.service.add(doneAtNanos[i] - sentAtNanos[i]);
-                }
-            }
-        }
-    }
-
-    /** What is summed up over samples. */
-    private static final class Totals {
-        private final Latencies response = new Latencies();
-        private final Latencies service = new Latencies();
-        private final long[] outcomes = new long[OUTCOMES.length];
-
-        OperationTotal of(String virtualCluster, String load, String operation) {
-            return new OperationTotal(
-                    virtualCluster,
-                    load,
-                    operation,
-                    outcomes[Outcome.OK.ordinal()],
-                    outcomes[Outcome.FAILED.ordinal()],
-                    outcomes[Outcome.UNKNOWN.ordinal()] + outcomes[Outcome.UNANSWERED.ordinal()],
-                    outcomes[Outcome.UNANSWERED.ordinal()],
-                    response.summary(),
-                    service.summary());
         }
     }
 
@@ -316,14 +289,28 @@ public final class Samples {
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
-     * @param thinkNanos so much of it may be a client's own doing
+     * @param thinkNanos so much of an operation's wait may be its client's own doing
      */
     public boolean endsInOutage(String operation, Window window, long thinkNanos) {
         return silences(operation, window).stream()
-                .filter(silence -> silence.nanos() - thinkNanos >= Silences.OUTAGE_NANOS_MIN)
+                .filter(Silences.Silence::isOutage)
+                .filter(outage -> IntStream.range(0, count)
+                        .anyMatch(i -> doneAtNanos[i] >= outage.fromNanos()
+                                && isLetDown(i, window.untilNanos(), thinkNanos)))
                 .anyMatch(outage ->
                         acknowledged(operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
                                 == 0);
+    }
+
+    /** Whether an operation has not ended ok, and thinking until the end does not explain that. */
+    private boolean isLetDown(int sample, long endNanos, long thinkNanos) {
+        return isCutOff(sample, endNanos)
+                ? doneAtNanos[sample] - dueAtNanos[sample] - thinkNanos >= Silences.OUTAGE_NANOS_MIN
+                : outcome(sample) != Outcome.OK;
+    }
+
+    private boolean isCutOff(int sample, long endNanos) {
+        return outcome(sample) == Outcome.UNANSWERED && doneAtNanos[sample] >= endNanos;
     }
 
     /** All such stretches, however short, in order of time. */
@@ -369,7 +356,7 @@ public final class Samples {
         for (int i = 0; i < count; i++) {
             if (isIn(window, i)
                     && isMeant(wanted, i)
-                    && OUTCOMES[kinds[i] % OUTCOMES.length].isTimed()
+                    && outcome(i).isTimed()
                     && doneAtNanos[i] - dueAtNanos[i] > slowest) {
                 slowest = doneAtNanos[i] - dueAtNanos[i];
                 at = dueAtNanos[i];
@@ -415,7 +402,7 @@ public final class Samples {
         long ok = 0;
         int wanted = operations.indexOf(operation);
         for (int i = count - 1; i >= 0 && doneAtNanos[i] >= fromNanos; i--) {
-            Outcome outcome = OUTCOMES[kinds[i] % OUTCOMES.length];
+            Outcome outcome = outcome(i);
             if (doneAtNanos[i] < untilNanos
                     && kinds[i] / OUTCOMES.length == wanted
                     && outcome.isTimed()) {
@@ -451,7 +438,7 @@ public final class Samples {
                     operations.get(kinds[i] / OUTCOMES.length),
                     dueAtNanos[i],
                     doneAtNanos[i],
-                    OUTCOMES[kinds[i] % OUTCOMES.length]);
+                    outcome(i));
         }
     }
 

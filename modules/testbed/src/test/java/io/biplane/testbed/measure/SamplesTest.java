@@ -135,4 +135,14 @@ class SamplesTest {
         assertThat(samples.endsInOutage("", new Window(0, 3_000 * MS), 0)).isFalse();
         assertThat(samples.endsInOutage("", new Window(0, 4_000 * MS), 0)).isTrue();
     }
+
+    @Test
+    void when_aClientIsRefusedAmidASilence_then_thinkingDoesNotExplainIt() {
+        Window run = new Window(0, 3_000 * MS);
+        samples.add("txn", 500 * MS, 500 * MS, 4_000 * MS, Outcome.UNANSWERED);
+        assertThat(samples.endsInOutage("", run, 5_000 * MS)).isFalse();
+
+        samples.add("txn", 1_000 * MS, -1, 4_000 * MS, Outcome.FAILED);
+        assertThat(samples.endsInOutage("", run, 5_000 * MS)).isTrue();
+    }
 }
