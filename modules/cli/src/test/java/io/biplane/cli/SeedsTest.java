@@ -257,13 +257,7 @@ class SeedsTest {
     @Tag("slow")
     void when_aSeedThatWasNotCheckedCannotHappen_then_theRunsBeforeItAreSummedUp()
             throws Exception {
-        Path drawn = Files.writeString(folder.resolve("drawn.yaml"), """
-                scenario: drawn
-                horizon: 100ms
-                warmup: 0s
-                clusters: { e: { nodes: 1, storage: heap } }
-                timeline: [{ at: 10ms..150ms, mark: here }]
-                """);
+        Path drawn = sometimesBehindTheHorizon();
         String all = seedsOfWhichThe65thCannotHappen(drawn);
         // Too fast for the check of draws, and still in time for all runs.
         AtomicLong now = new AtomicLong();
@@ -295,13 +289,7 @@ class SeedsTest {
     @Tag("slow")
     @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void when_suchASeedIsLeftToAWorker_then_theSwarmEndsOverIt() throws Exception {
-        Path drawn = Files.writeString(folder.resolve("drawn.yaml"), """
-                scenario: drawn
-                horizon: 100ms
-                warmup: 0s
-                clusters: { e: { nodes: 1, storage: heap } }
-                timeline: [{ at: 10ms..150ms, mark: here }]
-                """);
+        Path drawn = sometimesBehindTheHorizon();
         String all = seedsOfWhichThe65thCannotHappen(drawn);
         String address;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -333,6 +321,16 @@ class SeedsTest {
         } finally {
             worker.destroyForcibly().waitFor();
         }
+    }
+
+    private Path sometimesBehindTheHorizon() throws Exception {
+        return Files.writeString(folder.resolve("drawn.yaml"), """
+                scenario: drawn
+                horizon: 100ms
+                warmup: 0s
+                clusters: { e: { nodes: 1, storage: heap } }
+                timeline: [{ at: 10ms..150ms, mark: here }]
+                """);
     }
 
     private String seedsOfWhichThe65thCannotHappen(Path drawn) {

@@ -128,9 +128,8 @@ final class SwarmRunner {
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, missed, folder, console, timings.words());
             leave(journal, plan.orders(), swarm, code, isLate);
-            return code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty()
-                    ? ExitCode.BAD_SCENARIO
-                    : code;
+            boolean isBadFile = code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty();
+            return isBadFile ? ExitCode.BAD_SCENARIO : code;
         } catch (UncheckedIOException unwritable) {
             throw Journal.unwritable(store, begun, unwritable.getCause());
         } catch (IOException unwritable) {

@@ -24,13 +24,22 @@ import java.util.function.IntFunction;
 
 /** Threads of a swarm end together. */
 class WorkersTest {
+    private static final ScenarioEngine CRASHING = (request, observer) -> {
+        throw new IllegalStateException("a result like any other");
+    };
+
+    private static Workers.Job job(int number) {
+        return new Workers.Job("a.yaml", number, List.of(), () -> {
+            ScenarioFile file = ScenarioFile.parse(
+                    "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
+            return new RunHeader(file.scenarios(1), file.file(), "build", List.of());
+        });
+    }
+
     /** Seen to fail: the first thread waited for ever for the run of the second. */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void an_error_in_a_later_thread_ends_all() throws Exception {
-        ScenarioFile file = ScenarioFile.parse(
-                "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
-        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "build", List.of());
         Error fatal = new OutOfMemoryError("planted");
         Phaser both = new Phaser(2);
         ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
@@ -41,14 +50,11 @@ class WorkersTest {
             if (own == threads.last()) {
                 throw fatal;
             }
-            return new Workers.Job(file.file(), number, List.of(), () -> header);
+            return job(number);
         };
         Leases leases = new Leases(2, Set.of());
         leases.open(2);
-        ScenarioEngine crashing = (request, observer) -> {
-            throw new IllegalStateException("a result like any other");
-        };
-        Workers workers = new Workers(crashing, () -> false, () -> 0, 1);
+        Workers workers = new Workers(CRASHING, () -> false, () -> 0, 1);
 
         assertThatThrownBy(() -> workers.run(jobs, leases, 2, run -> {})).isSameAs(fatal);
     }
@@ -56,9 +62,6 @@ class WorkersTest {
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void an_error_in_one_thread_waits_for_the_run_that_another_settles() throws Exception {
-        ScenarioFile file = ScenarioFile.parse(
-                "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
-        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "build", List.of());
         Phaser both = new Phaser(2);
         ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
         IntFunction<Workers.Job> jobs = number -> {
@@ -68,13 +71,10 @@ class WorkersTest {
                 both.arriveAndAwaitAdvance();
                 throw new IllegalArgumentException("while the other settles");
             }
-            return new Workers.Job(file.file(), number, List.of(), () -> header);
+            return job(number);
         };
         Leases leases = new Leases(2, Set.of());
         leases.open(2);
-        ScenarioEngine crashing = (request, observer) -> {
-            throw new IllegalStateException("a result like any other");
-        };
         CompletableFuture<Boolean> isSettled = new CompletableFuture<>();
         Consumer<SwarmRun> slowly = run -> {
             both.arriveAndAwaitAdvance();
@@ -82,7 +82,7 @@ class WorkersTest {
         };
 
         assertThatThrownBy(() ->
-                        new Workers(crashing, () -> false, () -> 0, 1).run(jobs, leases, 2, slowly))
+                        new Workers(CRASHING, () -> false, () -> 0, 1).run(jobs, leases, 2, slowly))
                 .hasMessage("while the other settles");
         assertThat(isSettled).isDone();
     }

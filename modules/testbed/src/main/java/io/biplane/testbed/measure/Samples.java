@@ -230,7 +230,7 @@ public final class Samples {
 
     /** Totals of one operation over what counts in a window; an empty name means all operations. */
     public OperationTotal total(String operation, Window window) {
-        Totals totals = new Totals();
+        SampleTotals totals = new SampleTotals();
         addTo(totals, operation, window);
         return totals.of(virtualCluster, load, operation);
     }
@@ -240,7 +240,7 @@ public final class Samples {
      * result are empty.
      */
     public static OperationTotal total(String virtualCluster, List<Samples> loads, Window window) {
-        Totals totals = new Totals();
+        SampleTotals totals = new SampleTotals();
         loads.stream()
                 .filter(samples -> samples.virtualCluster.equals(virtualCluster))
                 .forEach(samples -> samples.addTo(totals, "", window));
@@ -256,7 +256,7 @@ public final class Samples {
         return wanted == ALL || wanted == kinds[sample] / OUTCOMES.length;
     }
 
-    private void addTo(Totals totals, String operation, Window window) {
+    private void addTo(SampleTotals totals, String operation, Window window) {
         int wanted = wanted(operation);
         for (int i = 0; i < count; i++) {
             if (isMeant(wanted, i) && isIn(window, i)) {

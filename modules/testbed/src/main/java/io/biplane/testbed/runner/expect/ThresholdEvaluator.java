@@ -133,22 +133,18 @@ public final class ThresholdEvaluator {
                 measured = "nothing to compare with before the first step";
             }
         }
-        Optional<String> cut = cutShort(threshold, named);
-        if (cut.isPresent() && (outcome == Outcome.HELD) != isLower(threshold)) {
-            // It would have taken longer, by how much nobody knows.
-            outcome = Outcome.UNKNOWN;
-            measured += ", but " + cut.get();
-        } else if (outcome == Outcome.HELD && !isLower(threshold) && value.getAsDouble() > 0) {
-            Optional<String> doubt =
-                    doubt(threshold, named.window(), compared.orElse(0) / value.getAsDouble());
-            outcome = doubt.isPresent() ? Outcome.UNKNOWN : outcome;
-            measured += doubt.map(why -> ", but " + why).orElse("");
+        // It would have taken longer, by how much nobody knows.
+        Optional<String> doubt = (outcome == Outcome.HELD) != isLower(threshold)
+                ? cutShort(threshold, named)
+                : Optional.empty();
+        if (doubt.isEmpty() && outcome == Outcome.HELD && !isLower(threshold)) {
+            doubt = doubt(threshold, named.window(), value.getAsDouble(), compared.orElse(0));
         }
         return new ThresholdResult(
                 threshold,
                 named.step(),
-                outcome,
-                measured,
+                doubt.isPresent() ? Outcome.UNKNOWN : outcome,
+                measured + doubt.map(why -> ", but " + why).orElse(""),
                 compared,
                 named.window().fromNanos(),
                 named.window().untilNanos(),
@@ -158,10 +154,12 @@ public final class ThresholdEvaluator {
     /**
      * Why a time that keeps its upper bound does not show that it is kept.
      *
-     * @param scale what a value is multiplied by before it is compared
+     * @param compared the value, or its ratio to the one before
      */
-    private Optional<String> doubt(Threshold threshold, Samples.Window window, double scale) {
-        if (!(threshold.metric() instanceof Metric.OfLoad metric)
+    private Optional<String> doubt(
+            Threshold threshold, Samples.Window window, double value, double compared) {
+        if (value == 0
+                || !(threshold.metric() instanceof Metric.OfLoad metric)
                 || metric.unit() != Metric.Unit.DURATION) {
             return Optional.empty();
         }
@@ -188,7 +186,8 @@ public final class ThresholdEvaluator {
                 LoadMeasures.value(metric.metric(), total, worst, window).orElseThrow();
         Bound bound = threshold.bound();
         return Optional.of("the run ends while operations wait")
-                .filter(why -> !bound.comparison().holds(atWorst * scale, bound.limit()));
+                .filter(why ->
+                        !bound.comparison().holds(atWorst * (compared / value), bound.limit()));
     }
 
     private static String whyUnmeasured(Threshold threshold, Samples.Window window) {

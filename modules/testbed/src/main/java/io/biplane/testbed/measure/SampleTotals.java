@@ -4,7 +4,7 @@ import io.biplane.testbed.measure.Samples.Outcome;
 import io.biplane.testbed.result.OperationTotal;
 
 /** What is summed up over samples. */
-final class Totals {
+final class SampleTotals {
     private final Latencies response = new Latencies();
     private final Latencies service = new Latencies();
     private final long[] outcomes = new long[Outcome.values().length];
