@@ -43,9 +43,9 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String typed = String.join(" ", spec.commandLine().getParseResult().originalArgs());
-        boolean isWell;
+        boolean hasSucceeded;
         try (Interruption.Polling polling = environment.interruption().poll()) {
-            isWell = engine(environment)
+            hasSucceeded = engine(environment)
                     .demo(
                             flags.request(environment, typed),
                             terminal(environment, environment.interruption()::isRequested));
@@ -54,7 +54,7 @@ final class DemoCommand implements Callable<Integer> {
         }
         return (environment.interruption().isRequested()
                         ? ExitCode.INTERRUPTED
-                        : isWell ? ExitCode.OK : ExitCode.BROKEN)
+                        : hasSucceeded ? ExitCode.OK : ExitCode.BROKEN)
                 .number();
     }
 

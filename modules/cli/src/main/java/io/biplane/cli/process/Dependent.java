@@ -5,8 +5,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /**
  * Runs a program in a process that does not outlive the one that started it. One that is killed
@@ -16,6 +19,9 @@ public final class Dependent {
     /** Our choice: less than a successor takes to start. */
     private static final long POLL_MILLIS = 200;
 
+    /** How often a parent looks whether it still wants its child. */
+    private static final long WAIT_MILLIS = 100;
+
     private Dependent() {}
 
     /** As {@link FreshJvm#command}, for a child of this process. */
@@ -24,6 +30,29 @@ public final class Dependent {
         command.add(String.valueOf(ProcessHandle.current().pid()));
         command.add(program);
         return command;
+    }
+
+    /**
+     * Waits for a child. Empty if it is given up, or this thread is interrupted; it still runs
+     * then.
+     *
+     * @param isGivenUp is told the milliseconds so far. They are counted, so that a machine that
+     *     sleeps uses none
+     */
+    public static OptionalInt exitCode(Process child, LongPredicate isGivenUp) {
+        try {
+            for (long waited = 0;
+                    !child.waitFor(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+                    waited += WAIT_MILLIS) {
+                if (isGivenUp.test(waited)) {
+                    return OptionalInt.empty();
+                }
+            }
+            return OptionalInt.of(child.exitValue());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return OptionalInt.empty();
+        }
     }
 
     /** Takes the id of its parent, the name of a class with a {@code main}, and its arguments. */

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,8 +19,6 @@ import java.util.function.BooleanSupplier;
 public final class FreshRun {
     /** Before each mark; whoever logs to standard output does not begin a line so. */
     private static final String MARK = "mark ";
-
-    private static final long POLL_MILLIS = 100;
 
     private FreshRun() {}
 
@@ -60,12 +57,14 @@ public final class FreshRun {
         command.addAll(List.of(file.toString(), buildId, String.valueOf(times)));
         Path output = Files.createTempFile("biplane-marks", ".txt");
         try {
-            await(
-                    new ProcessBuilder(command)
-                            .redirectOutput(output.toFile())
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start(),
-                    interrupted);
+            Process process = new ProcessBuilder(command)
+                    .redirectOutput(output.toFile())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (Dependent.exitCode(process, waited -> interrupted.getAsBoolean())
+                    .isEmpty()) {
+                process.destroyForcibly();
+            }
             return new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(MARK))
@@ -73,19 +72,6 @@ public final class FreshRun {
                     .toList();
         } finally {
             Files.deleteIfExists(output);
-        }
-    }
-
-    private static void await(Process process, BooleanSupplier interrupted) {
-        try {
-            boolean isOver = false;
-            while (!isOver && !interrupted.getAsBoolean()) {
-                isOver = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } finally {
-            process.destroyForcibly();
         }
     }
 }

@@ -32,8 +32,6 @@ record FreshProcess(BooleanSupplier interrupted) {
     /** A fresh process with a whole report takes about so many times as long for a run. */
     private static final int SLOWER = 3;
 
-    private static final long POLL_MILLIS = 100;
-
     /** Where the log of a run says that it has stopped. */
     private static final Pattern STOPPED = Pattern.compile(RunFolder.STOPPED + "(.*)");
 
@@ -58,7 +56,8 @@ record FreshProcess(BooleanSupplier interrupted) {
         OptionalInt code = exitCode(
                 command,
                 store.resolve("output.txt"),
-                (SLOWER * (seedBudgetNanos / 1_000_000) + SPARE_NANOS / 1_000_000));
+                SLOWER * TimeUnit.NANOSECONDS.toMillis(seedBudgetNanos)
+                        + TimeUnit.NANOSECONDS.toMillis(SPARE_NANOS));
         // "current" points to the run even when it did not come to its end.
         return code.isPresent()
                 ? compare(run, store.resolve("current"), code.getAsInt())
@@ -88,27 +87,18 @@ record FreshProcess(BooleanSupplier interrupted) {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        try {
-            // Counted, so that a machine that sleeps uses none of it.
-            for (long waited = 0;
-                    !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                    waited += POLL_MILLIS) {
-                if (interrupted.getAsBoolean()) {
-                    process.destroy();
-                    return OptionalInt.empty();
-                }
-                if (waited > limitMillis) {
-                    process.destroyForcibly();
-                    throw new IOException("its process was ended after " + limitMillis / 1000
-                            + " s; give a longer --seed-budget, unless it hangs");
-                }
-            }
-            return OptionalInt.of(process.exitValue());
-        } catch (InterruptedException stopped) {
-            process.destroy();
-            Thread.currentThread().interrupt();
-            return OptionalInt.empty();
+        OptionalInt code = Dependent.exitCode(
+                process, waited -> interrupted.getAsBoolean() || waited > limitMillis);
+        if (code.isPresent()) {
+            return code;
         }
+        if (interrupted.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+            process.destroy();
+            return code;
+        }
+        process.destroyForcibly();
+        throw new IOException("its process was ended after " + limitMillis / 1000
+                + " s; give a longer --seed-budget, unless it hangs");
     }
 
     private static SwarmRun.Confirmation compare(SeedRun run, Path folder, int exitCode)

@@ -3,6 +3,7 @@ package io.biplane.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,6 +52,20 @@ class DependentTest {
             } finally {
                 parent.destroyForcibly();
             }
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void when_aChildTakesTooLong_then_itIsGivenUp() throws Exception {
+        Process child = new ProcessBuilder("sh", "-c", "read line; exit 7").start();
+        try {
+            assertThat(Dependent.exitCode(child, waited -> waited > 0)).isEmpty();
+
+            child.getOutputStream().close();
+            assertThat(Dependent.exitCode(child, waited -> false)).hasValue(7);
+        } finally {
+            child.destroyForcibly();
         }
     }
 }

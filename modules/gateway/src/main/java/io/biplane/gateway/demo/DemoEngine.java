@@ -114,7 +114,7 @@ public final class DemoEngine implements LiveEngine {
     private static boolean serve(DemoRequest request, Served served, Terminal terminal)
             throws IOException {
         Prompt prompt = new Prompt(terminal);
-        boolean isWell = true;
+        boolean hasSucceeded = true;
         try (LiveSession session =
                 new LiveSession(served.plan(), served.endpoints(), served.recording(), prompt)) {
             Banner banner =
@@ -127,11 +127,11 @@ public final class DemoEngine implements LiveEngine {
                 terminal.err().flush();
                 prompt.read(session);
             } else {
-                isWell = prompt.perform(session, request.statements());
+                hasSucceeded = prompt.perform(session, request.statements());
             }
         }
         prompt.rethrow();
-        return isWell;
+        return hasSucceeded;
     }
 
     @Override

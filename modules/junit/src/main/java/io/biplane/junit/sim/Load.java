@@ -5,9 +5,10 @@ import java.time.Duration;
 /**
  * What clients of a load got, the scenario's first unless {@link Cluster#load} names another, of
  * all operations that were due in a stretch of time. One that still waits counts in all times with
- * what it has taken so far; one that is refused counts in {@link #unavailable} alone. Of a closed
- * load, whose clients have nothing due while they wait, what was under way when the stretch began
- * counts from there on: in times, and among errors if it waits on for more than a second.
+ * what it has taken so far; one that is refused is an error, and counts in no time but
+ * {@link #unavailable}. Of a closed load, whose clients have nothing due while they wait, what was
+ * under way when the stretch began counts from there on: in times, and among errors if it waits on
+ * for more than a second.
  */
 public interface Load {
     /** Operations that were acknowledged. */

@@ -67,10 +67,6 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         return total;
     }
 
-    private OperationTotal total() {
-        return samples().withErrorsFrom(fromNanos).total("", window());
-    }
-
     private LatencySummary latency() {
         OperationTotal total = claimed(withWaiting().withWaitsFrom(fromNanos));
         if (total.ok() + total.errors() > 0) {
@@ -85,7 +81,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
 
     @Override
     public long acknowledged() {
-        long ok = total().ok();
+        long ok = samples().total("", window()).ok();
         if (ok > 0) {
             claim("was due", true);
         }
@@ -95,7 +91,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     @Override
     public long errors() {
         claimed(withWaiting());
-        return total().errors();
+        return samples().withErrorsFrom(fromNanos).total("", window()).errors();
     }
 
     @Override

@@ -157,7 +157,7 @@ public final class Samples {
     public Samples withTimeouts(long endNanos, long timeoutNanos, long thinkNanos) {
         Samples worst = copy();
         for (int i = 0; i < count; i++) {
-            if (isCutOff(i, endNanos) && isLetDown(i, endNanos, thinkNanos)) {
+            if (isCutOff(i, endNanos) && hasFailedOrHangs(i, endNanos, thinkNanos)) {
                 worst.doneAtNanos[i] = Math.max(doneAtNanos[i], dueAtNanos[i] + timeoutNanos);
             }
         }
@@ -296,14 +296,14 @@ public final class Samples {
                 .filter(Silences.Silence::isOutage)
                 .filter(outage -> IntStream.range(0, count)
                         .anyMatch(i -> doneAtNanos[i] >= outage.fromNanos()
-                                && isLetDown(i, window.untilNanos(), thinkNanos)))
+                                && hasFailedOrHangs(i, window.untilNanos(), thinkNanos)))
                 .anyMatch(outage ->
                         acknowledged(operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
                                 == 0);
     }
 
     /** Whether an operation has not ended ok, and thinking until the end does not explain that. */
-    private boolean isLetDown(int sample, long endNanos, long thinkNanos) {
+    private boolean hasFailedOrHangs(int sample, long endNanos, long thinkNanos) {
         return isCutOff(sample, endNanos)
                 ? doneAtNanos[sample] - dueAtNanos[sample] - thinkNanos >= Silences.OUTAGE_NANOS_MIN
                 : outcome(sample) != Outcome.OK;

@@ -49,7 +49,6 @@ import java.util.function.UnaryOperator;
 
 /** Turns what a run left behind into its result. */
 final class VariantOutcome {
-
     private final Scenario scenario;
     private final RunRecorder recorder;
     private final Loads loads;

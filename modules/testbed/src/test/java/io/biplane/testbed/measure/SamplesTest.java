@@ -145,4 +145,13 @@ class SamplesTest {
         samples.add("txn", 1_000 * MS, -1, 4_000 * MS, Outcome.FAILED);
         assertThat(samples.endsInOutage("", run, 5_000 * MS)).isTrue();
     }
+
+    @Test
+    void when_aLoadIsOverBeforeAStretchBegins_then_itEndsInNoOutageThere() {
+        samples.add("read", 0, 0, 2_000 * MS, Outcome.FAILED);
+        samples.add("read", 500 * MS, 500 * MS, 9_000 * MS, Outcome.UNANSWERED);
+
+        assertThat(samples.endsInOutage("", new Window(5_000 * MS, 3_000 * MS), 0))
+                .isFalse();
+    }
 }

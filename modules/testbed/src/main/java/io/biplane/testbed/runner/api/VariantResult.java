@@ -93,20 +93,15 @@ public record VariantResult(
 
         /** Of a load, from the end of the last fault to that of the run. */
         public static AfterFaults of(LoadSpec load, Samples samples, Samples.Window calm) {
-            long fromNanos = calm.fromNanos();
-            long untilNanos = Math.min(calm.untilNanos(), load.arrivals().untilNanos());
+            Samples.Window late =
+                    new Samples.Window(calm.fromNanos() + RECOVERY_NANOS, calm.untilNanos());
+            Samples.Window loaded = new Samples.Window(
+                    calm.fromNanos(),
+                    Math.min(calm.untilNanos(), load.arrivals().untilNanos()));
             return new AfterFaults(
                     samples.total("", calm),
-                    samples.total(
-                                    "",
-                                    new Samples.Window(
-                                            fromNanos + RECOVERY_NANOS, calm.untilNanos()))
-                            .unknown(),
-                    fromNanos < untilNanos
-                            && samples.endsInOutage(
-                                    "",
-                                    new Samples.Window(fromNanos, untilNanos),
-                                    load.workload().thinkNanosMax()));
+                    samples.total("", late).unknown(),
+                    samples.endsInOutage("", loaded, load.workload().thinkNanosMax()));
         }
     }
 

@@ -171,8 +171,7 @@ public final class ThresholdEvaluator {
             long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
             Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
             return Optional.of("the load ends amid an outage")
-                    .filter(why ->
-                            window.fromNanos() < untilNanos && untilNanos <= window.untilNanos())
+                    .filter(why -> untilNanos <= window.untilNanos())
                     .filter(why -> samples.endsInOutage(operation, rest, thinkNanos)
                             || samples.endsInOutage("", rest, thinkNanos));
         }
@@ -344,7 +343,6 @@ public final class ThresholdEvaluator {
 
     private Optional<Samples> samplesOf(
             Metric.OfLoad metric, Threshold threshold, Samples.Window window) {
-
         return loads.stream()
                 .filter(samples -> samples.load().equals(metric.load()))
                 .filter(samples -> threshold.scope().virtualCluster().stream()
