@@ -14,7 +14,6 @@ import io.biplane.testbed.cluster.SimNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -25,10 +24,6 @@ record RunSql(String virtualCluster) implements Sql {
     private static final long PATIENCE_NANOS = 30_000_000_000L;
     /** Our choice: finer than a statement takes, so that an answer is seen when it is there. */
     private static final long LOOK_NANOS = 100_000L;
-
-    /** Command tags of what is forgotten when its session ends. */
-    private static final Set<String> OF_A_SESSION =
-            Set.of("BEGIN", "COMMIT", "ROLLBACK", "SET", "RESET", "PREPARE");
 
     /** How a statement starts that begins or ends a transaction. */
     private static final Pattern BORDER = Pattern.compile(
@@ -82,7 +77,7 @@ record RunSql(String virtualCluster) implements Sql {
 
     private StatementResult successOf(String sql) {
         StatementResult result = successOf(sql, run(sql));
-        if (OF_A_SESSION.contains(result.commandTag())) {
+        if (Statements.isForgotten(result)) {
             throw RunningTest.mistake(
                     new TestMistake(
                             "'" + sql + "' would do nothing, as each call has a session of its"

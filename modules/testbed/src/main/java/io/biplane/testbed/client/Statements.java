@@ -17,6 +17,10 @@ public final class Statements {
     /** Times a statement is tried. */
     private static final int TRIES = 6;
 
+    /** Command tags of what is forgotten when its session ends. */
+    private static final List<String> OF_A_SESSION =
+            List.of("BEGIN", "COMMIT", "ROLLBACK", "SET", "RESET", "PREPARE");
+
     private final SimCluster cluster;
 
     public Statements(SimCluster cluster) {
@@ -109,5 +113,12 @@ public final class Statements {
             rows.add(values);
         }
         return rows;
+    }
+
+    /**
+     * Whether a statement that had a session to itself has left nothing behind, and told nothing.
+     */
+    public static boolean isForgotten(StatementResult result) {
+        return OF_A_SESSION.contains(result.commandTag());
     }
 }

@@ -14,6 +14,7 @@ import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
+import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.PlacedRange;
@@ -375,6 +376,18 @@ final class AdminVerbs {
                     result.error().map(AdminVerbs::text).orElse("was not refused"));
         } else if (result.error().isPresent()) {
             progress.check(Outcome.BROKEN, name, text(result.error().get()));
+        } else if (Statements.isForgotten(result)) {
+            progress.check(
+                    Outcome.BROKEN,
+                    name,
+                    result.commandTag() + " does nothing, as each step has a session of its own;"
+                            + " leave it out, or change a cluster setting with set_setting");
+        } else if (rows.isPresent() && result.columns().isEmpty()) {
+            progress.check(
+                    Outcome.BROKEN,
+                    name,
+                    "the answer is " + result.commandTag() + ", which has no rows to compare; add"
+                            + " RETURNING, or leave out 'rows'");
         } else if (rows.isPresent()) {
             List<List<String>> seen = textRows(result);
             progress.check(

@@ -281,7 +281,7 @@ public final class VerbKeys {
             "Rows it has to give, in order, as psql shows them, but true and false in full; the run fails otherwise.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
-            "Runs a statement in an administrator's own session. If its node dies first, it is not sent again: it may have been carried out.",
+            "Runs a statement in an administrator's own session, which ends with it: BEGIN, or SET of a session variable, fails the run. If its node dies first, it is not sent again: it may have been carried out.",
             STATEMENT,
             SQL_CLUSTER,
             ROWS,
