@@ -279,15 +279,21 @@ final class RouterCore {
      * was written has a time that others' reads do not reach yet.
      */
     private BatchAnswer judged(BatchAnswer answer) {
+        if (answer.reply() instanceof BatchReply.Uncertain uncertain) {
+            // Else each new attempt would begin below the value, until this clock has got there.
+            door.admits(uncertain.at(), sender(answer));
+        }
         if (!(answer.reply() instanceof BatchReply.Ok ok)) {
             return answer;
         }
-        String from =
-                partials.askedFor(answer.requestId()).map(NodeId::toString).orElse("");
-        if (door.admits(ok.at(), from)) {
+        if (door.admits(ok.at(), sender(answer))) {
             return answer;
         }
         return BatchAnswer.of(answer.requestId(), new BatchReply.Ambiguous(door.refusal(ok.at())));
+    }
+
+    private String sender(BatchAnswer answer) {
+        return partials.askedFor(answer.requestId()).map(NodeId::toString).orElse("");
     }
 
     /** Looks up ranges nobody served of; whoever waits for them goes on with what is found. */
