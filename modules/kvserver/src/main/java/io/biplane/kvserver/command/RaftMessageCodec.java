@@ -26,6 +26,7 @@ import io.biplane.raft.message.RaftMessage.ReadIndexRequest;
 import io.biplane.raft.message.RaftMessage.TimeoutNow;
 import io.biplane.raft.message.RaftMessage.VoteReply;
 import io.biplane.raft.message.RaftMessage.VoteRequest;
+import io.biplane.raft.message.RaftMessage.Wake;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class RaftMessageCodec {
     private static final int FORTIFY = 13;
     private static final int FORTIFY_REPLY = 14;
     private static final int DEFORTIFY = 15;
+    private static final int WAKE = 16;
 
     /** Term, index and the kind of an empty payload. */
     private static final int ENTRY_BYTES_MIN = 17;
@@ -149,6 +151,8 @@ public final class RaftMessageCodec {
             return FORTIFY_REPLY;
         } else if (message instanceof Defortify) {
             return DEFORTIFY;
+        } else if (message instanceof Wake) {
+            return WAKE;
         } else if (message instanceof InstallSnapshot) {
             throw new InvariantViolation("a snapshot travels in parts, not as a message");
         }
@@ -182,6 +186,7 @@ public final class RaftMessageCodec {
             case FORTIFY -> new Fortify(from, to, term);
             case FORTIFY_REPLY -> new FortifyReply(from, to, term, in.varint());
             case DEFORTIFY -> new Defortify(from, to, term);
+            case WAKE -> new Wake(from, to, term);
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no Raft message of kind " + kind);
         };

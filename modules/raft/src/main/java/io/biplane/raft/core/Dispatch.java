@@ -20,6 +20,7 @@ import io.biplane.raft.message.RaftMessage.ReadIndexRequest;
 import io.biplane.raft.message.RaftMessage.TimeoutNow;
 import io.biplane.raft.message.RaftMessage.VoteReply;
 import io.biplane.raft.message.RaftMessage.VoteRequest;
+import io.biplane.raft.message.RaftMessage.Wake;
 import io.biplane.raft.port.RaftStatus;
 import io.biplane.raft.progress.Progress;
 
@@ -82,7 +83,7 @@ final class Dispatch {
             s.fortification.onFortifyReply(m, nowNanos);
         } else if (message instanceof Defortify m) {
             s.fortification.onDefortify(m, nowNanos);
-        } else {
+        } else if (!(message instanceof Wake)) { // which has done its work by arriving
             throw RaftInvariantViolation.noCase(message);
         }
     }
@@ -98,13 +99,16 @@ final class Dispatch {
         if (isEcho && message.term() == s.term) {
             return;
         }
-        if (isWithheld(message, nowNanos)) {
-            // Still asleep when judging: the question is refused once, and wakes.
-            s.quiescence.wake(nowNanos);
-            s.leaderContactAtNanos = nowNanos;
-            return;
-        }
+        // Still asleep when judging: the question is refused once, and wakes.
+        boolean isRefused = isWithheld(message, nowNanos);
         s.quiescence.wake(nowNanos);
+        if (isRefused) {
+            s.leaderContactAtNanos = nowNanos;
+        }
+        // Left asleep, a leader that the sender does not reach would soon be missed here, too.
+        if (!s.isLeader() && !s.leader.isNone() && !s.leader.is(message.from())) {
+            s.outbox.send(new Wake(s.self, s.leader, s.term));
+        }
     }
 
     /** The message is of another term; false if it goes no further. */

@@ -9,8 +9,8 @@ import io.biplane.raft.progress.Progress;
  * <p>The leader tells its followers with its last heartbeat; each that holds exactly what the
  * leader holds stops its timer. Anything else that arrives wakes. The shell must wake a quiesced
  * follower when the leader's node dies; while asleep it protects its leader from other candidates,
- * but wakes on being asked, so a group cannot sleep through its leader's death. Source: CockroachDB
- * range quiescence.
+ * but wakes on being asked, so a group cannot sleep through its leader's death. It then wakes its
+ * leader, so that one that lives is not replaced. Source: CockroachDB range quiescence.
  */
 final class Quiescence {
     private final RaftState s;

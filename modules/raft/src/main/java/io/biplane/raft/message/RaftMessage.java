@@ -15,6 +15,7 @@ import io.biplane.raft.log.Snapshot;
  * InstallSnapshot → AppendReply
  * ReadIndexRequest → ReadIndexReply       a follower asks its leader from where it may read
  * TimeoutNow                              take over now
+ * Wake                                    a follower is awake, and its leader may not be
  * Fortify → FortifyReply, Defortify       leader leases over store liveness
  * </pre>
  */
@@ -143,4 +144,10 @@ public sealed interface RaftMessage {
 
     /** The leader has stepped down: the promise is void. */
     record Defortify(ReplicaId from, ReplicaId to, long term) implements RaftMessage {}
+
+    /**
+     * A sleeping follower was woken by somebody else, and needs its leader's heartbeats again.
+     * Source: CockroachDB {@code maybeUnquiesceLocked}, which proposes an empty command for that.
+     */
+    record Wake(ReplicaId from, ReplicaId to, long term) implements RaftMessage {}
 }
