@@ -7,7 +7,6 @@ import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
-import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
@@ -15,6 +14,7 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.VerbFacts;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +49,7 @@ final class SwarmDraw {
     private final Optional<Fork> fork;
 
     private final List<KeyPath> compared;
+    private final StepTies ties;
     private final List<Change> changes = new ArrayList<>();
 
     /** A value that the swarm puts into the file. */
@@ -85,6 +86,7 @@ final class SwarmDraw {
                 .toList();
         this.fork = Forks.of(variants.get(0));
         this.compared = KeyPath.comparedIn(file);
+        this.ties = new StepTies(StepKeys.stepsOf(file));
     }
 
     /**
@@ -131,9 +133,7 @@ final class SwarmDraw {
     }
 
     private static boolean isFault(Tree step) {
-        String verb = StepIds.verb(step).orElse("");
-        return VerbKeys.VERBS.stream()
-                .anyMatch(shape -> shape.word().equals(verb) && shape.facts().fault());
+        return StepTies.facts(step).filter(VerbFacts::fault).isPresent();
     }
 
     /** Single steps above a mark are the way to it. */
@@ -150,13 +150,73 @@ final class SwarmDraw {
     }
 
     private List<String> gone(List<Tree> all, List<Long> seeds) {
-        List<String> gone = new ArrayList<>(ids(all).stream()
-                .filter(id -> random("omit." + id, seeds).chance(0.5))
-                .toList());
+        List<String> gone = new ArrayList<>(ids(all.stream()
+                .filter(step -> random("omit." + id(step), seeds).chance(goneShare(step, all)))
+                .toList()));
         for (Tree each : variants) {
             keepOne(all, all.stream().filter(step -> isLeftIn(step, each)).toList(), gone, seeds);
         }
         return gone;
+    }
+
+    /**
+     * A step takes along what waits for it. The links behind the first of a chain share one half
+     * among them, so that a quarter of all seeds have its end, however long it is.
+     */
+    private double goneShare(Tree step, List<Tree> all) {
+        if (!waitsFor(step, all::contains)) {
+            return 0.5;
+        }
+        long links = all.stream()
+                .filter(last -> last.equals(step) || ties.awaited(last).contains(step))
+                .mapToLong(last ->
+                        ties.awaited(last).stream().filter(all::contains).count())
+                .max()
+                .orElseThrow();
+        return 1 - StrictMath.pow(0.5, 1.0 / links);
+    }
+
+    /**
+     * A seed has less than the file, and nothing worse. So a fault that stays keeps what ends it,
+     * and a restart goes with what took its node down, or it would end a process that runs.
+     */
+    private void pairRemedies(List<String> gone) {
+        int count;
+        do {
+            count = gone.size();
+            for (Tree remedy : ties.steps()) {
+                ties.endedBy(remedy).stream()
+                        .filter(fault -> isPresent(fault, gone))
+                        .flatMap(fault -> Stream.concat(
+                                        Stream.of(remedy), ties.awaited(remedy).stream())
+                                .filter(needed -> mayFollow(needed, fault)))
+                        .toList()
+                        .forEach(needed -> gone.remove(id(needed)));
+            }
+        } while (gone.size() < count);
+        for (Tree restart : ties.steps()) {
+            List<Tree> down = StepTies.isRestart(restart) ? ties.endedBy(restart) : List.of();
+            if (!down.isEmpty()
+                    && isPresent(restart, gone)
+                    && down.stream()
+                            .allMatch(fault ->
+                                    !isPresent(fault, gone) && mayFollow(restart, fault))) {
+                gone.add(id(restart));
+            }
+        }
+    }
+
+    private boolean isPresent(Tree step, List<String> gone) {
+        return !gone.contains(id(step)) && !waitsFor(step, other -> gone.contains(id(other)));
+    }
+
+    /** What all seeds share cannot go by what each draws for itself. */
+    private boolean mayFollow(Tree step, Tree cause) {
+        return isBehindFork(step) || !isBehindFork(cause);
+    }
+
+    private static String id(Tree step) {
+        return StepIds.written(step).orElse("");
     }
 
     /** What waits for another step may never come; a run without any fault would tell nothing. */
@@ -186,10 +246,7 @@ final class SwarmDraw {
 
     /** By way of other steps, too. */
     private boolean waitsFor(Tree step, Predicate<Tree> isMeant) {
-        return Forks.awaited(step).stream()
-                .flatMap(id -> StepKeys.stepsOf(file).stream()
-                        .filter(other -> StepIds.written(other).equals(Optional.of(id))))
-                .anyMatch(other -> isMeant.test(other) || waitsFor(other, isMeant));
+        return ties.awaited(step).stream().anyMatch(isMeant);
     }
 
     private static boolean endsOneFault(Tree step) {
@@ -247,6 +304,7 @@ final class SwarmDraw {
             gone.removeAll(ids(own));
             gone.addAll(gone(own, seeds));
         }
+        pairRemedies(gone);
         List<Tree> omitted = new ArrayList<>(items(file, ScenarioKeys.OMIT.name()));
         gone.forEach(id -> omitted.add(scalar(id)));
         if (!gone.isEmpty()) {

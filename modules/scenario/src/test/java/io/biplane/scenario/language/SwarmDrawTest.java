@@ -374,4 +374,75 @@ final class SwarmDrawTest {
                     .containsExactly("dies", "cut");
         }
     }
+
+    /** How many of 200 seeds have each set of steps. */
+    private static Map<String, Integer> countedSubsets(String timeline) throws InvalidScenario {
+        ScenarioFile file = ScenarioFile.parse(
+                        "test.yaml",
+                        "scenario: s\nclusters: { e: { nodes: 5 } }\nhorizon: 60s\ntimeline:\n"
+                                + timeline.indent(2),
+                        Overrides.NONE)
+                .swarming();
+        Map<String, Integer> subsets = new TreeMap<>();
+        for (long seed = 1; seed <= 200; seed++) {
+            subsets.merge(groups(file.scenarios(seed).get(0)), 1, Integer::sum);
+        }
+        return subsets;
+    }
+
+    @Test
+    void a_restart_goes_with_what_took_its_node_down() throws Exception {
+        Map<String, Integer> subsets = countedSubsets("""
+                - { at: 3s, id: a, stop: n1 }
+                - { at: 10s, id: b, kill: n2 }
+                - { at: 18s, id: a2, restart: n1 }
+                - { at: 20s, id: b2, restart: { node: n2 } }
+                - { at: 28s, id: c, drain: n1 }
+                - { at: 43s, id: c2, restart: n1 }
+                - { at: 50s, id: own, restart: n3 }
+                """);
+
+        assertThat(subsets.keySet())
+                .containsExactlyInAnyOrder(
+                        "a a2 own",
+                        "b b2 own",
+                        "c c2 own",
+                        "a a2 b b2 own",
+                        "a a2 c c2 own",
+                        "b b2 c c2 own",
+                        "a a2 b b2 c c2 own");
+    }
+
+    @Test
+    void a_fault_that_stays_keeps_what_ends_it() throws Exception {
+        assertThat(countedSubsets("""
+                        - { every: 10s, between: [3s, 25s], id: cut, isolate: any_node }
+                        - { every: 10s, between: [7s, 29s], id: mend, heal: {} }
+                        """)).containsOnlyKeys("cut mend");
+        assertThat(countedSubsets("""
+                        - { at: 3s, id: cut, isolate: n1 }
+                        - { at: 5s, id: slow, slow_cpu: { node: n2, factor: 2 }, for: 3s }
+                        - { after: slow, id: mend, heal: cut }
+                        """)).containsOnlyKeys("cut mend slow", "slow");
+    }
+
+    @Test
+    void a_quarter_of_the_seeds_have_the_end_of_a_long_chain() throws Exception {
+        StringBuilder chain = new StringBuilder("""
+                - { at: 1s, id: other, pause: n2, for: 1s }
+                - { at: 1s, id: p0, pause: n1, for: 1s }
+                """);
+        for (int i = 1; i < 8; i++) {
+            chain.append("- { after: p" + (i - 1) + ", id: p" + i + ", pause: n1, for: 1s }\n");
+        }
+
+        Map<String, Integer> subsets = countedSubsets(chain.toString());
+
+        int whole = subsets.entrySet().stream()
+                .filter(subset -> subset.getKey().endsWith("p7"))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+        assertThat(whole).isBetween(40, 90);
+        assertThat(subsets).containsKeys("p0 p1 p2", "other");
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * How much a swarm has to have tried before it may say that all is well.
@@ -96,9 +97,13 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             return missed;
         }
 
-        /** Of the steps that some seed had. */
+        /** Of a swarm of one file; with a mark, of the steps that some seed had. */
         private static List<String> neverFired(Swarm swarm) {
             Map<String, Boolean> fired = new TreeMap<>();
+            // What one seed has left out before a mark, all have.
+            swarm.files().get(0).header().scenarios().stream()
+                    .filter(written -> written.environment().fork().isEmpty())
+                    .forEach(written -> Reach.addFired(fired, written, new TreeSet<>()));
             swarm.runs()
                     .forEach(run -> run.reach()
                             .fired()

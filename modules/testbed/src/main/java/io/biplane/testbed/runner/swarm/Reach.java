@@ -157,15 +157,19 @@ public record Reach(
             Set<String> begun = variant.course().faults().stream()
                     .map(FaultWindow::step)
                     .collect(Collectors.toCollection(TreeSet::new));
-            Scenario scenario = scenarioOf(variant, result);
-            String label = variant.variant().label();
-            String with = label.isEmpty() ? "" : " with " + label;
-            scenario.timeline().stream()
-                    .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
-                    .forEach(step -> fired.merge(
-                            step.group() + with, begun.contains(step.id()), Boolean::logicalOr));
+            addFired(fired, scenarioOf(variant, result), begun);
         }
         return fired;
+    }
+
+    /** @param begun ids of the steps that have fired */
+    static void addFired(Map<String, Boolean> fired, Scenario scenario, Set<String> begun) {
+        String label = scenario.variant().label();
+        String with = label.isEmpty() ? "" : " with " + label;
+        scenario.timeline().stream()
+                .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
+                .forEach(step -> fired.merge(
+                        step.group() + with, begun.contains(step.id()), Boolean::logicalOr));
     }
 
     private static Map<String, List<String>> unseen(RunResult result, ChangesSeen byAny) {
