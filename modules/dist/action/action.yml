@@ -20,6 +20,9 @@ inputs:
   floors:
     description: What else has to be tried, or need not, as NAME=N of 'biplane swarm --floor', separated by spaces
     default: ""
+  regressions:
+    description: Scenario files that are run once, as they are written and with their own seed, such as those of 'biplane shrink'
+    default: ""
   fail-on:
     description: "What fails the step: inconclusive (or worse), broken (or worse), never; wrong usage and the verdict failed always do"
     default: inconclusive
@@ -54,4 +57,5 @@ runs:
         SEEDS_MIN: ${{ inputs.seeds-min }}
         CORPUS: ${{ inputs.corpus }}
         FLOORS: ${{ inputs.floors }}
+        REGRESSIONS: ${{ inputs.regressions }}
         FAIL_ON: ${{ inputs.fail-on }}

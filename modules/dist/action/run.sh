@@ -21,6 +21,9 @@ set -- $SCENARIOS
 for file in "$@"; do
     [ -f "$file" ] || die "scenarios: there is no file $file"
 done
+for file in ${REGRESSIONS:-}; do
+    [ -f "$file" ] || die "regressions: there is no file $file"
+done
 store=${RUNNER_TEMP:-$GITHUB_WORKSPACE}/biplane
 mkdir -p "$store"
 rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
@@ -36,7 +39,7 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     # A line with draws of other seeds, or with flags that changed its file: its seed alone is another run.
     known=$(awk -F '\t' 'NF > 1 && NF < 4 && $2 !~ / / || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | tr -d '\r' | sort -nu | paste -s -d , -)
     tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 || $2 ~ / / { flags = $2; sub(/^[^ ]*/, "", flags)
-        print "::warning::this seed of the corpus is not run; shrink it and keep the file:",
+        print "::warning::this seed of the corpus is not run; shrink it and keep the file among the regressions:",
         "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm" flags (NF > 3 ? " --draws-of " $4 : "") }'
     tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 { print $3 }' | sort -u | while IFS= read -r file; do
         why="is not there"
@@ -85,18 +88,59 @@ seeds=$known${known:+${seeds:+,}}$seeds
 
 output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
 
+verdict_of() {
+    case $1 in
+        0) echo held ;;
+        1) echo broken ;;
+        3) echo inconclusive ;;
+        5) echo diverged ;;
+        *) echo failed ;;
+    esac
+}
+
+finish() {
+    case $FAIL_ON:$1 in
+        broken:3 | never:[135]) exit 0 ;;
+    esac
+    exit "$1"
+}
+
+# A swarm would draw other faults, conditions and seeds than those that showed the bug.
+undecided=0
+for file in ${REGRESSIONS:-}; do
+    rm -rf "$store/regressions/latest"
+    "$biplane" run "$file" --color never --out "$store/regressions" >"$store/log.txt" 2>&1 && code=0 || code=$?
+    cat "$store/log.txt"
+    # A Java that cannot start ends with 1 too.
+    [ "$code" != 1 ] || [ -d "$store/regressions/latest" ] || code=70
+    if [ "$code" = 3 ]; then
+        echo "::warning::$file is undecided as it is written"
+        undecided=3
+    elif [ "$code" != 0 ]; then
+        replay=$(sed -n 's/^  replay  //p' "$store/log.txt" | tail -n 1)
+        echo "::error::$file has not held as it is written${replay:+: $replay}"
+        output verdict "$(verdict_of "$code")"
+        output seeds-run 0
+        [ "$code" != 1 ] || output failing "$file:${replay##* }"
+        [ ! -d "$store/regressions/latest" ] || output report "$(cd "$store/regressions/latest" && pwd -P)"
+        output replay "$replay"
+        printf '### Biplane: %s\n\n%s, as it is written\n\n    %s\n' "$(verdict_of "$code")" "$file" "$replay" >>"$GITHUB_STEP_SUMMARY"
+        finish "$code"
+    fi
+done
+
 if [ -z "$seeds" ] && [ -s "$CORPUS" ] && grep -q '^[0-9]' "$CORPUS"; then
     echo "::error::no seed of the corpus $CORPUS can be run alone, so nothing was replayed"
     output verdict inconclusive
     output seeds-run 0
-    case $FAIL_ON in broken | never) exit 0 ;; *) exit 3 ;; esac
+    finish 3
 elif [ -z "$seeds" ]; then
     # No file is made until a seed has failed; but its name may be mistyped, too.
     [ -f "$CORPUS" ] || echo "::warning::there is no file $CORPUS: no seed has failed so far, or the corpus has another name"
     echo "::notice::there is no seed in the corpus yet, so nothing was replayed"
-    output verdict held
+    output verdict "$(verdict_of "$undecided")"
     output seeds-run 0
-    exit 0
+    finish "$undecided"
 fi
 
 # The corpus is of seeds, so each has to make its run alone.
@@ -114,19 +158,14 @@ code=$(cat "$code")
 if [ "$code" = 0 ] && [ -f "$store/latest/seeds.tsv" ]; then
     awk -F '\t' -v known=",$known," -v files="$files" '{ rows[$2]++ } $3 == "ran_out" {
         is_known = index(known, "," $2 ","); lacks += is_known
-        if (is_known || ++told <= 5) print (is_known ? "::error::" : "::warning::") "seed " $2 " of " $1 " ran out: it hangs, or a check is undecided" }
+        if (is_known || ++told <= 5) print (is_known ? "::error::" : "::warning::") "seed " $2 " of " $1 " ran out: it hangs, or a check or bound is undecided" }
         END { for (i = 2; i < split(known, seeds, ","); i++) if (seeds[i] != "" && rows[seeds[i]] < files + 0) {
                 lacks++; print "::error::seed " seeds[i] " of the corpus was not over when the budget ended: it hangs, or the budget is too short" }
             exit lacks > 0 }' "$store/latest/seeds.tsv" || code=3
 fi
 
-case $code in
-    0) verdict=held ;;
-    1) verdict=broken ;;
-    3) verdict=inconclusive ;;
-    5) verdict=diverged ;;
-    *) verdict=failed ;;
-esac
+[ "$code" != 0 ] || code=$undecided
+verdict=$(verdict_of "$code")
 ran=0
 failing=
 if [ -f "$store/latest/seeds.tsv" ]; then
@@ -153,7 +192,4 @@ fi
     [ ! -f "$store/more.md" ] || cat "$store/more.md"
 } >>"$GITHUB_STEP_SUMMARY"
 
-case $FAIL_ON:$code in
-    broken:3 | never:[135]) exit 0 ;;
-esac
-exit "$code"
+finish "$code"

@@ -412,4 +412,41 @@ class ActionTest {
                 .startsWith(seed + "\t")
                 .hasLineCount(1);
     }
+
+    /** A swarm leaves out what is expected as it is written, and takes other seeds. */
+    @Test
+    void when_aKeptFileIsBrokenAsItIsWritten_then_theStepFailsWithItsSeed() throws Exception {
+        Unpacked archive = Unpacked.into(
+                Files.createDirectory(folder.resolve("unpacked")),
+                Path.of(System.getProperty("biplane.archive")));
+        Files.writeString(
+                action.workspace().resolve("kept.yaml"),
+                "seed: 7\n" + BROKEN.replace("  overall:", "  as_written:\n    overall:"));
+
+        Action.Ended ended = action.run(
+                Map.of("scenarios", "kept.yaml", "regressions", "k*.yaml"),
+                Map.of("BIPLANE", archive.root().resolve("biplane").toString()));
+
+        assertThat(ended.code()).as(ended.log()).isEqualTo(1);
+        assertThat(ended.outputs())
+                .containsEntry("verdict", "broken")
+                .containsEntry("failing", "kept.yaml:7")
+                .containsEntry("replay", "biplane replay kept.yaml --seed 7");
+        assertThat(Path.of(ended.outputs().get("report")))
+                .isDirectoryContaining("glob:**/report.html");
+    }
+
+    @Test
+    void when_keptFilesHoldOrAreUndecided_then_theSwarmRuns_andTheWorseCounts() throws Exception {
+        assertThat(run(0, "regressions", "scenarios/a.yaml").code()).isZero();
+        assertThat(asked()).startsWith("swarm");
+
+        Action.Ended undecided =
+                run(3, "regressions", "scenarios/a.yaml", "mode", "replay", "corpus", "none");
+
+        assertThat(undecided.code()).isEqualTo(3);
+        assertThat(undecided.outputs()).containsEntry("verdict", "inconclusive");
+        assertThat(run(0, "regressions", "gone.yaml").log())
+                .contains("::error::regressions: there is no file gone.yaml");
+    }
 }
