@@ -80,4 +80,36 @@ class SwarmFiguresTest {
                         3))
                 .contains("faults: step b fired with no seed");
     }
+
+    /** These seeds draw the first pause alone. */
+    @Test
+    void a_step_that_every_seed_leaves_out_misses_it_too() throws Exception {
+        assertThat(summary(
+                        "{ at: 1s, id: a, pause: n1, for: 100ms }, { at: 3s, id: b, pause: n1, for: 100ms }",
+                        "--seeds 2,6 --gate --floor canary=0",
+                        3))
+                .contains("faults: step b fired with no seed");
+    }
+
+    @Test
+    void a_run_whose_bound_an_outage_leaves_undecided_has_run_out() throws Exception {
+        Files.writeString(folder.resolve("a.yaml"), """
+                scenario: it ends amid an outage
+                horizon: 4s
+                clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 2, rate: 20/s, keys: 5 } }
+                timeline: [{ at: 2s, id: end, kill: n1 }]
+                expect: { after end: { kv.p99: < 8s } }
+                """);
+        Session session =
+                new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        int code = session.runIn(folder, "swarm ./a.yaml --repeat 0 --jobs 1 --seeds 1..1");
+
+        assertThat(code).as(session.out() + session.err()).isEqualTo(3);
+        assertThat(session.out()).contains("ran out  a seed 1  kv.p99 < 8s after end: ");
+        assertThat(folder.resolve("store/latest/junit.xml"))
+                .content()
+                .contains("<skipped message=\"ran out: kv.p99 ");
+    }
 }

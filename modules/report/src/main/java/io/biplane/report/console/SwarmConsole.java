@@ -50,7 +50,8 @@ public final class SwarmConsole {
         if (!options.rows() || run.verdict() == SwarmRun.Verdict.HELD) {
             return;
         }
-        String what = run.failure().map(FailureClass::toString).orElse("");
+        String what =
+                run.failure().map(FailureClass::toString).or(run::undecided).orElse("");
         line(options.style()
                 .plain(Rows.format(
                                 "%-8s %s seed %d  %s%s",

@@ -115,7 +115,10 @@ final class SwarmJunit {
                                     .map(Object::toString)
                                     .orElse("took another course in another process"));
         } else {
-            mark("skipped", RunLines.word(run.verdict()).replace('_', ' '));
+            mark(
+                    "skipped",
+                    RunLines.word(run.verdict()).replace('_', ' ')
+                            + run.undecided().map(why -> ": " + why).orElse(""));
         }
         end(2);
     }

@@ -24,6 +24,11 @@ record LeaseGap(
         return Math.min(untilNanos, until) - Math.max(fromNanos, from);
     }
 
+    /** Whether its holder has the lease again within a second. */
+    boolean isLapse() {
+        return next.equals(Optional.of(holder)) && untilNanos - fromNanos < Reasons.TOLD_NANOS_MIN;
+    }
+
     /** All of a run, in order of the lanes, then of time. */
     static List<LeaseGap> of(List<Lane> lanes, long endNanos) {
         List<LeaseGap> gaps = new ArrayList<>();

@@ -99,7 +99,9 @@ public final class Reasons {
             chain.add(new Cause(
                     Kind.BACKLOG, due, "its client was busy with operations due before it"));
         }
+        // A lease that lapses for a moment and stays where it is has not made the wait.
         if (gap.isPresent()
+                && !gap.get().isLapse()
                 && most.part() != Part.CONNECT
                 && gap.get().holder().equals(machine(most))) {
             chain.add(new Cause(

@@ -289,12 +289,16 @@ public final class Samples {
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
-     * @param thinkNanos so much of an operation's wait may be its client's own doing
+     * @param thinkNanos so much of a silence may be the clients' own doing, unless one is refused
+     *     in it
      */
     public boolean endsInOutage(String operation, Window window, long thinkNanos) {
         return silences(operation, window).stream()
                 .filter(Silences.Silence::isOutage)
                 .filter(outage -> IntStream.range(0, count)
+                        .filter(i -> outage.nanos() - thinkNanos >= Silences.OUTAGE_NANOS_MIN
+                                || outcome(i) == Outcome.FAILED
+                                        && dueAtNanos[i] >= outage.fromNanos())
                         .anyMatch(i -> doneAtNanos[i] >= outage.fromNanos()
                                 && hasFailedOrHangs(i, window.untilNanos(), thinkNanos)))
                 .anyMatch(outage ->

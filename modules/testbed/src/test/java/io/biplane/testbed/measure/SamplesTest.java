@@ -154,4 +154,15 @@ class SamplesTest {
         assertThat(samples.endsInOutage("", new Window(5_000 * MS, 3_000 * MS), 0))
                 .isFalse();
     }
+
+    @Test
+    void when_aSilenceIsNoLongerThanThinking_then_oneLongTransactionMakesNoOutageOfIt() {
+        samples.add("txn", 4_000 * MS, 4_000 * MS, 6_500 * MS, Outcome.OK);
+        samples.add("txn", 500 * MS, 500 * MS, 11_000 * MS, Outcome.UNANSWERED);
+
+        assertThat(samples.endsInOutage("", new Window(0, 8_000 * MS), 2_500 * MS))
+                .isFalse();
+        assertThat(samples.endsInOutage("", new Window(0, 10_000 * MS), 2_500 * MS))
+                .isTrue();
+    }
 }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.api;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.testbed.result.Outcome;
 
@@ -33,6 +34,16 @@ public record ThresholdResult(
      * no others do.
      */
     public static final String RUN_ENDED_FIRST = " (with those that the run's end cut off)";
+
+    /**
+     * Whether it is undecided because of what clients met: an outage, refusals, or time-outs. Not
+     * so one that had nothing to judge.
+     */
+    public boolean isInDoubt() {
+        return outcome == Outcome.UNKNOWN
+                && atNanos.isPresent()
+                && threshold.metric() instanceof Metric.OfLoad;
+    }
 
     /** Of a window whose rest was never run: it may have come out either way. */
     public ThresholdResult cutOff() {

@@ -12,7 +12,6 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.StepOutcome;
@@ -98,10 +97,13 @@ public final class ThresholdEvaluator {
             return notOver(threshold, named, endNanos - unended.get().fromNanos());
         }
         OptionalDouble value = measure(threshold, named);
+        if (value.isEmpty()) {
+            return unmeasured(threshold, named);
+        }
         Outcome outcome = Outcome.UNKNOWN;
-        String measured = whyUnmeasured(threshold, named.window());
+        String measured = "nothing to compare with before the first step";
         OptionalDouble compared = OptionalDouble.empty();
-        if (value.isPresent() && threshold.bound() instanceof Bound.Absolute absolute) {
+        if (threshold.bound() instanceof Bound.Absolute absolute) {
             compared = value;
             outcome = held(absolute.comparison().holds(value.getAsDouble(), absolute.limit()));
             measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
@@ -111,7 +113,7 @@ public final class ThresholdEvaluator {
                                     && isOnlyCutOff(threshold, absolute, named.window())
                             ? ThresholdResult.RUN_ENDED_FIRST
                             : "");
-        } else if (value.isPresent() && threshold.bound() instanceof Bound.TimesBefore times) {
+        } else if (threshold.bound() instanceof Bound.TimesBefore times) {
             OptionalDouble base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
                 double ratio = value.getAsDouble() / base.getAsDouble();
@@ -129,17 +131,12 @@ public final class ThresholdEvaluator {
                 outcome = held(times.comparison().holds(Double.POSITIVE_INFINITY, times.factor()));
                 measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
                         + ", was 0 before";
-            } else {
-                measured = "nothing to compare with before the first step";
             }
         }
         // It would have taken longer, by how much nobody knows.
         Optional<String> doubt = (outcome == Outcome.HELD) != isLower(threshold)
-                ? cutShort(threshold, named)
+                ? doubt(threshold, named, value.getAsDouble(), compared)
                 : Optional.empty();
-        if (doubt.isEmpty() && outcome == Outcome.HELD && !isLower(threshold)) {
-            doubt = doubt(threshold, named.window(), value.getAsDouble(), compared.orElse(0));
-        }
         return new ThresholdResult(
                 threshold,
                 named.step(),
@@ -148,45 +145,56 @@ public final class ThresholdEvaluator {
                 compared,
                 named.window().fromNanos(),
                 named.window().untilNanos(),
-                value.isPresent() ? whereWorst(threshold, named.window()) : OptionalLong.empty());
+                outcome == Outcome.UNKNOWN
+                        ? OptionalLong.empty()
+                        : whereWorst(threshold, named.window()));
+    }
+
+    /** A latency has no value either if all operations were refused. */
+    private ThresholdResult unmeasured(Threshold threshold, Windows.Named named) {
+        Samples.Window window = named.window();
+        Optional<Doubts> doubts = doubts(threshold, window);
+        Optional<String> refusals = doubts.flatMap(Doubts::refusals);
+        return new ThresholdResult(
+                threshold,
+                named.step(),
+                Outcome.UNKNOWN,
+                refusals.orElse(whyUnmeasured(threshold, window)),
+                OptionalDouble.empty(),
+                window.fromNanos(),
+                window.untilNanos(),
+                refusals.isPresent() ? OptionalLong.of(window.fromNanos()) : OptionalLong.empty());
     }
 
     /**
-     * Why a time that keeps its upper bound does not show that it is kept.
+     * Why a time that keeps an upper bound, or misses a lower one, does not show that.
      *
      * @param compared the value, or its ratio to the one before
      */
     private Optional<String> doubt(
-            Threshold threshold, Samples.Window window, double value, double compared) {
-        if (value == 0
-                || !(threshold.metric() instanceof Metric.OfLoad metric)
+            Threshold threshold, Windows.Named named, double value, OptionalDouble compared) {
+        Bound bound = threshold.bound();
+        return cutShort(threshold, named)
+                .or(() -> doubts(threshold, named.window())
+                        .filter(doubts -> value > 0 && compared.isPresent())
+                        .flatMap(doubts -> doubts.about(
+                                value,
+                                longer -> bound.comparison()
+                                                .holds(
+                                                        longer * (compared.getAsDouble() / value),
+                                                        bound.limit())
+                                        != isLower(threshold))));
+    }
+
+    /** Empty unless the bound is one on a time of a load. */
+    private Optional<Doubts> doubts(Threshold threshold, Samples.Window window) {
+        if (!(threshold.metric() instanceof Metric.OfLoad metric)
                 || metric.unit() != Metric.Unit.DURATION) {
             return Optional.empty();
         }
-        Samples samples = samplesOf(metric, threshold, window).orElseThrow();
-        String operation = metric.operation().orElse("");
         LoadSpec load = scenario.load(metric.load()).orElseThrow();
-        long thinkNanos = load.workload().thinkNanosMax();
-        if (metric.metric() == LoadMetric.UNAVAILABLE) {
-            long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
-            Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
-            return Optional.of("the load ends amid an outage")
-                    .filter(why -> untilNanos <= window.untilNanos())
-                    .filter(why -> samples.endsInOutage(operation, rest, thinkNanos)
-                            || samples.endsInOutage("", rest, thinkNanos));
-        }
-        Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos(), thinkNanos);
-        OperationTotal total = worst.total(operation, window);
-        if (total.failed() > total.response().count()) {
-            return Optional.of(total.failed() + " of " + (total.ok() + total.errors())
-                    + " operations were refused, and have no latency");
-        }
-        double atWorst =
-                LoadMeasures.value(metric.metric(), total, worst, window).orElseThrow();
-        Bound bound = threshold.bound();
-        return Optional.of("the run ends while operations wait")
-                .filter(why ->
-                        !bound.comparison().holds(atWorst * (compared / value), bound.limit()));
+        return samplesOf(metric, threshold, window)
+                .map(samples -> new Doubts(load, metric, samples, window, endNanos));
     }
 
     private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
@@ -217,15 +225,16 @@ public final class ThresholdEvaluator {
                 .isPresent();
     }
 
-    /** A count is that of as long a time as the window has. */
+    /** A count is that of as long a time as the window has, of a load while that runs. */
     private OptionalDouble before(Threshold threshold, Samples.Window window) {
         Samples.Window calm = windows.before(threshold.metric());
+        Samples.Window now = windows.loaded(threshold.metric(), window);
         boolean isCount = threshold.metric().unit() == Metric.Unit.COUNT;
         // Divided last, so that a whole number stays one.
         return measure(threshold, new Windows.Named("", calm)).stream()
                 .map(value -> isCount
                         ? value
-                                * (window.untilNanos() - window.fromNanos())
+                                * (now.untilNanos() - now.fromNanos())
                                 / (calm.untilNanos() - calm.fromNanos())
                         : value)
                 .findFirst();
@@ -312,11 +321,15 @@ public final class ThresholdEvaluator {
             // The load runs in another virtual cluster, so this one has no operations of it.
             return ofLoad.metric().isKnownOfNone() ? OptionalDouble.of(0) : OptionalDouble.empty();
         }
+        // A rate is that of the time in which the load runs, if there is any.
+        Samples.Window loaded = windows.loaded(metric, window);
+        boolean isRate = ofLoad.metric() == LoadMetric.THROUGHPUT
+                && loaded.fromNanos() < loaded.untilNanos();
         return LoadMeasures.value(
                 ofLoad.metric(),
                 samples.get().total(ofLoad.operation().orElse(""), window),
                 samples.get(),
-                window);
+                isRate ? loaded : window);
     }
 
     /** Service times are those of what was sent; how much never was has to be said beside them. */

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.expect;
 
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -84,17 +85,20 @@ final class Windows {
         return new Samples.Window(Math.min(warmupNanos, first), first);
     }
 
-    /**
-     * What {@code Nx before} compares a metric with: of a load, only what lies behind its
-     * beginning.
-     */
+    /** What {@code Nx before} compares a metric with: of a load, only while that runs. */
     Samples.Window before(Metric metric) {
-        Samples.Window calm = before();
-        long begun = metric instanceof Metric.OfLoad ofLoad
-                ? scenario.load(ofLoad.load()).orElseThrow().arrivals().fromNanos()
-                : 0;
-        return new Samples.Window(
-                Math.min(Math.max(calm.fromNanos(), begun), calm.untilNanos()), calm.untilNanos());
+        return loaded(metric, before());
+    }
+
+    /** The part of a window in which operations of a metric's load are due; it may be empty. */
+    Samples.Window loaded(Metric metric, Samples.Window window) {
+        if (!(metric instanceof Metric.OfLoad ofLoad)) {
+            return window;
+        }
+        LoadSpec load = scenario.load(ofLoad.load()).orElseThrow();
+        long untilNanos = Math.min(window.untilNanos(), load.arrivals().untilNanos());
+        long fromNanos = Math.max(window.fromNanos(), load.arrivals().fromNanos());
+        return new Samples.Window(Math.min(fromNanos, untilNanos), untilNanos);
     }
 
     /** The fault windows of the steps a reference means. */

@@ -186,6 +186,11 @@ public final class StepEffects {
         }
         Set<String> seen = new LinkedHashSet<>();
         List<String> spared = new ArrayList<>();
+        // Of a partition into three, two sides that are left are still apart.
+        long liveSideCount = names.stream()
+                .filter(side -> side.stream()
+                        .anyMatch(name -> idle(verb, clusters.node(name), runs).isEmpty()))
+                .count();
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
             int idleCount = 0;
@@ -203,9 +208,10 @@ public final class StepEffects {
                 }
             }
             if (idleCount == names.get(i).size()) {
+                List<String> told = liveSideCount >= 2 ? spared : reasons;
                 names.get(i)
-                        .forEach(name ->
-                                idle(verb, clusters.node(name), runs).ifPresent(reasons::add));
+                        .forEach(
+                                name -> idle(verb, clusters.node(name), runs).ifPresent(told::add));
             } else {
                 spared.addAll(own);
             }

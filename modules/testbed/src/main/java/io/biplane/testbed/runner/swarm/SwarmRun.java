@@ -6,12 +6,14 @@ import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One seed of one file.
@@ -42,7 +44,7 @@ public record SwarmRun(
         HELD,
         /** Everything held, and no fault took effect, or no operation was acknowledged. */
         VACUOUS,
-        /** Its budget ended first, or a checker gave up. */
+        /** Its budget ended first, a checker gave up, or an outage leaves a bound undecided. */
         RAN_OUT,
         /** Something was broken. */
         BROKEN
@@ -128,6 +130,11 @@ public record SwarmRun(
         return run.flatMap(known -> known.failures().stream().findFirst());
     }
 
+    /** The first check or bound that is undecided, and why; empty unless it has run out so. */
+    public Optional<String> undecided() {
+        return run.filter(any -> verdict == Verdict.RAN_OUT).flatMap(SwarmRun::firstUndecided);
+    }
+
     private static boolean hasFaults(RunHeader header) {
         return header.scenarios().stream()
                 .flatMap(scenario -> scenario.timeline().stream())
@@ -141,10 +148,19 @@ public record SwarmRun(
         if (reach.acknowledged() == 0 || hasFaults && reach.faults().isEmpty()) {
             return Verdict.VACUOUS;
         }
-        boolean gaveUp = run.variants().stream()
-                .flatMap(variant -> variant.checks().stream())
-                .anyMatch(check -> check.kind() == CheckResult.Kind.ALWAYS
-                        && check.outcome() == Outcome.UNKNOWN);
-        return gaveUp ? Verdict.RAN_OUT : Verdict.HELD;
+        return firstUndecided(run).isPresent() ? Verdict.RAN_OUT : Verdict.HELD;
+    }
+
+    private static Optional<String> firstUndecided(SeedRun run) {
+        return run.variants().stream()
+                .flatMap(variant -> Stream.concat(
+                        variant.checks().stream()
+                                .filter(check -> check.kind() == CheckResult.Kind.ALWAYS
+                                        && check.outcome() == Outcome.UNKNOWN)
+                                .map(check -> check.name() + ": " + check.detail()),
+                        variant.thresholds().stream()
+                                .filter(ThresholdResult::isInDoubt)
+                                .map(bound -> bound.threshold().text() + ": " + bound.measured())))
+                .findFirst();
     }
 }

@@ -1,0 +1,97 @@
+package io.biplane.testbed.runner.expect;
+
+import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
+import io.biplane.testbed.result.OperationTotal;
+import io.biplane.testbed.runner.api.Measure;
+
+import java.util.Optional;
+import java.util.function.DoublePredicate;
+
+/**
+ * Why a time of a load is only known to be at least as long as it was measured (decision 0382).
+ *
+ * @param samples of that load
+ * @param endNanos where the run ended
+ */
+record Doubts(
+        LoadSpec load,
+        Metric.OfLoad metric,
+        Samples samples,
+        Samples.Window window,
+        long endNanos) {
+    /**
+     * Empty when the verdict stands.
+     *
+     * @param nanos what was measured, above zero
+     * @param isAlike whether a longer time would come to the same verdict
+     */
+    Optional<String> about(double nanos, DoublePredicate isAlike) {
+        return metric.metric() == LoadMetric.UNAVAILABLE
+                ? ofOutage(isAlike)
+                : refusals().or(() -> ofLatency(nanos, isAlike));
+    }
+
+    /** Of a latency; empty unless most operations have none. */
+    Optional<String> refusals() {
+        OperationTotal total = samples.total(operation(), window);
+        return total.failed() > total.response().count()
+                ? Optional.of(total.failed() + " of " + (total.ok() + total.errors())
+                        + " operations were refused, and have no latency")
+                : Optional.empty();
+    }
+
+    private Optional<String> ofOutage(DoublePredicate isAlike) {
+        long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
+        if (untilNanos > window.untilNanos()) {
+            return Optional.empty();
+        }
+        Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
+        if (samples.endsInOutage(operation(), rest, thinkNanos())
+                || samples.endsInOutage("", rest, thinkNanos())) {
+            return Optional.of("the load ends amid an outage");
+        }
+        // The window ends with the run, and the answer that ends its last outage comes in the
+        // grace.
+        return samples
+                .silences(operation(), new Samples.Window(window.fromNanos(), Long.MAX_VALUE))
+                .stream()
+                .filter(Silences.Silence::isOutage)
+                .filter(outage -> outage.fromNanos() < untilNanos && outage.untilNanos() > endNanos)
+                .filter(outage -> samples.acknowledged(
+                                operation(),
+                                new Samples.Window(outage.untilNanos(), Long.MAX_VALUE))
+                        > 0)
+                .filter(outage -> !isAlike.test(outage.nanos()))
+                .map(outage -> "the run ends amid an outage of "
+                        + Measure.text(Metric.Unit.DURATION, outage.nanos()))
+                .findFirst();
+    }
+
+    private Optional<String> ofLatency(double nanos, DoublePredicate isAlike) {
+        Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos(), thinkNanos());
+        OperationTotal total = worst.total(operation(), window);
+        double atWorst =
+                LoadMeasures.value(metric.metric(), total, worst, window).orElseThrow();
+        if (total.unanswered() > 0 && nanos >= load.timeoutNanos()) {
+            return Optional.of("that is the timeout after which clients give up");
+        }
+        if (!isAlike.test(atWorst) || total.unanswered() > 0 && atWorst >= load.timeoutNanos()) {
+            return Optional.of("the run ends while operations wait");
+        }
+        return Optional.of(total.unanswered() + " of " + (total.ok() + total.errors())
+                        + " operations got no answer")
+                .filter(why -> total.unanswered() > total.ok());
+    }
+
+    private String operation() {
+        return metric.operation().orElse("");
+    }
+
+    private long thinkNanos() {
+        return load.workload().thinkNanosMax();
+    }
+}
