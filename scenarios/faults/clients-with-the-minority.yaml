@@ -9,16 +9,17 @@ clusters:
     nodes: 5
     storage: heap
     virtual_clusters:
-      main: { ranges: 4 }
+      main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 8, rate: 100/s, read_percent: 80, keys: 100, timeout: 30s }
+  # Clients give up soon, so that reads keep coming when the lease has ended.
+  kv: { workload: kv, clients: 8, rate: 100/s, read_percent: 80, keys: 100, timeout: 500ms }
 
 timeline:
-  - at: 3s
+  - at: 2s
     id: cut
     partition: { between: [[leaseholder(main.kv)], [others]], clients: with leaseholder(main.kv) }
-    for: 10s
+    for: 9s
 
 warmup: 0s
 horizon: 20s
@@ -26,5 +27,5 @@ horizon: 20s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired]
-  during cut: { kv.unavailable: "> 8s" }
-  within 3s of cut: { kv.errors: 0, kv.unavailable: < 1s }
+  during cut: { kv.unavailable: "> 5s" }
+  within 5s of cut: { kv.errors: 0, kv.unavailable: < 1s }

@@ -2,7 +2,7 @@
 scenario: clocks beyond the limit, with and without the node's own end
 description: >-
   Up to two of seven clocks are wrong by more than max_offset (500 ms): drifting across the limit, 10 s behind, eight hours
-  ahead, and two 10 s ahead alike. The odd nodes, whose clocks go wrong, lead no system range, and hold
+  ahead, and two 10 s ahead alike. The odd nodes, whose clocks go wrong, lead neither the liveness nor the meta range, and hold
   the tables' leases, which is where a wrong clock does harm. No other clock follows in either variant. With the check,
   as by default, each such node finds itself more than 400 ms from at least half of its peers and ends itself within a
   second, long before anybody else may take its leases; no answer is wrong. It stays down until its clock is right again.
@@ -40,7 +40,7 @@ timeline:
   # Clients that log in alone go to the nodes in turn; among those of near, all may miss n5. Each has asked once by now.
   - { at: 725ms, id: spread, connection_storm: { load: kv } }
 
-  # 220 ms a second: across 400 ms after 1.8 s, so a probe, one a second, sees it before the end, at 660 ms. Then back.
+  # 220 ms a second: across 400 ms after 1.8 s, so a probe, one a second, sees it before the end, at 660 ms. Then as far behind.
   - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 220000ppm }, for: 3s }
   - { after: drifts, id: back, clock_skew: { node: n3, drift: -220000ppm }, for: 3s }
   - { after: back, id: drifts-again, restart: n3 }

@@ -2,7 +2,7 @@
 scenario: a clock is ahead, within what the cluster promises to bear
 description: >-
   One node's clock is 200 ms ahead, max_offset is 500 ms. Times that it gives lie in the others' future: who reads there cannot know which came
-  first, and reads again later. It costs time, and no answer is wrong.
+  first, and reads again later. That is seldom, as hybrid clocks follow each other with each message, and no answer is wrong.
 
 clusters:
   east:

@@ -15,8 +15,9 @@ clusters:
 load:
   kv: { workload: kv, clients: 9, rate: 60/s, read_percent: 50, keys: 20 }
 
+# n1 has the first lease of the table.
 timeline:
-  - { at: 2s, id: leave, drain: leaseholder(main.kv) }
+  - { at: 2s, id: leave, drain: n1 }
   - { after: leave, wait: 500ms, id: end, kill: n1 }
 
 warmup: 0s

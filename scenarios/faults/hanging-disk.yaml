@@ -23,9 +23,10 @@ horizon: 7s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   # One operation in five writes, so the first may come half a second into the stall.
-  during hangs: { kv.write.max: "> 1s", kv.read.p50: < 20ms }
+  during hangs: { kv.write.max: "> 1s" }
   # Where support is asked for late, the lease goes, and an election follows the stall.
   overall: { kv.errors: 0, kv.max: < 7s }
   as_written:
     overall: { kv.max: < 2500ms }
-    during hangs: { lease_acquired: 0 }
+    # Reads wait behind a lease that is being handed over, and that needs the disk.
+    during hangs: { lease_acquired: 0, kv.read.p50: < 20ms }

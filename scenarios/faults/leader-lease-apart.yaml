@@ -25,11 +25,12 @@ timeline:
   - at: 9s
     id: far
     slow_network: { from: leader(main.kv), to: follower(main.kv), extra: 400ms }
-    for: 1800ms
+    for: 2500ms
   - at: 10s
     id: hand-over
     transfer_lease: { range: main.kv, to: follower(main.kv) }
-  - at: 10500ms
+  # By now the holder has switched to an epoch lease, at 24.1.
+  - at: 11300ms
     id: cut
     partition: { between: [[leader(main.kv)], [leaseholder(main.kv)]] }
     for: 20s

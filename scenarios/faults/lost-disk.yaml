@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: a disk is lost, but not while another copy is away
 description: >-
-  The leaseholder's disk shall go while another of the three nodes is down: one copy would be left, and no majority for minutes. The budget has the loss
-  wait until that node is back. Then it costs what the death of a leaseholder costs, and nothing that was acknowledged.
+  The leaseholder's disk shall go while another of the three nodes is down: one copy would be left, and no majority until that node is back. The budget has the loss
+  wait for it. Then it costs what the death of a leaseholder costs, and nothing that was acknowledged.
 
 clusters:
   east:

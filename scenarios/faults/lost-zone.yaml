@@ -26,7 +26,8 @@ horizon: 20s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), no_lost_writes(near)]
   during lost: { near.unavailable: at least 9s }
-  within 1s of lost: { kv.errors: 0, near.errors: 0 }
   as_written:
+    # Where support is asked for late, a lease may go just before the horizon.
+    within 1s of lost: { kv.errors: 0, near.errors: 0 }
     # A lease that is handed to one of the dead meanwhile costs six seconds more.
     during lost: { kv.max: < 8s }

@@ -16,7 +16,8 @@ clusters:
       noisy: { ranges: 3 }
 
 load:
-  app: { workload: kv, virtual_cluster: quiet, clients: 8, rate: 50/s, read_percent: 80, keys: 200 }
+  # It begins when the noisy clients have logged in, which is felt, too.
+  app: { workload: kv, virtual_cluster: quiet, clients: 8, rate: 50/s, read_percent: 80, keys: 200, from: 2s }
   report:
     workload: kv
     virtual_cluster: noisy

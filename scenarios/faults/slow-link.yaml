@@ -22,6 +22,8 @@ horizon: 9s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  during slow: { kv.p50: < 50ms, kv.p90: at least 100ms, kv.errors: 0 }
+  during slow: { kv.p90: at least 100ms, kv.errors: 0 }
   as_written:
+    # A lease may move to the far end of the link.
+    during slow: { kv.p50: < 50ms }
     within 1s of slow: { kv.max: < 50ms }

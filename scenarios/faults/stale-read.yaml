@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: a place on a disk reads as before it was written
 description: >-
-  A disk writes one row over another. Each row's checksum covers its place, so the node finds it when it reads the row, and ends itself
+  The place of a row reads as it did before the row was written. Its checksum does not fit, so the node finds it when it reads the row, and ends itself
   before a client is told what is not so.
 
 clusters:

@@ -37,4 +37,5 @@ expect:
   during crash-after: { kv.unavailable: < 6.7s, epoch_bumped: 0 }
   within 3s of crash-after: { kv.errors: 0, kv.p95: < 2x before }
   as_written:
+    during crash-after: { lease_expired: at least 1 }
     within 3s of crash-after: { kv.p99: < 2x before }

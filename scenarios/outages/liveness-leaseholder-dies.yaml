@@ -33,4 +33,4 @@ expect:
   during crash with version=25.2: { kv.unavailable: < 500ms }
   within 4s of crash: { kv.errors: 0 }
   as_written:
-    during crash with version=24.1: { heartbeat_failed: at least 1 }
+    during crash with version=24.1: { heartbeat_failed: at least 1, kv.unavailable: "> 100ms" }

@@ -34,3 +34,6 @@ expect:
   during recv: { kv.unavailable: < 16.6s, kv.errors: 0 }
   within 5s of send: { kv.errors: 0 }
   within 5s of recv: { kv.errors: 0 }
+  as_written:
+    during send: { lease_acquired: at least 1 }
+    during recv: { lease_acquired: at least 1 }

@@ -13,12 +13,16 @@ clusters:
     storage: heap
     virtual_clusters:
       main: { ranges: 1 }
+    # Both reach the liveness range. What happens if the leaseholder does not is in lease-liveness-link.yaml.
+    replicas:
+      main.kv: { nodes: [n1, n2, n3], lease: n1 }
+      system.liveness: { nodes: [n1, n2, n3], lease: n3 }
 
 load:
   kv: { workload: kv, clients: 6, rate: 50/s, read_percent: 50, keys: 100, timeout: 20s }
 
 timeline:
-  - { at: 5s, id: apart, partition: { between: [[leader(main.kv)], [follower(main.kv)]] }, for: 30s }
+  - { at: 5s, id: apart, partition: { between: [n1, n2] }, for: 30s }
 
 horizon: 42s
 
@@ -26,8 +30,7 @@ lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
-  # Each of the cluster's ranges may change its leader once.
   during apart: { kv.unavailable: < 12s }
   within 4s of apart: { kv.errors: 0 }
   as_written:
-    during apart: { leader_changed: < 8 }
+    during apart: { leader_changed: 0, kv.unavailable: < 500ms }
