@@ -34,14 +34,12 @@ record StepTies(List<Tree> steps) {
     /** The faults without a {@code for} that a step may be there to end. */
     List<Tree> endedBy(Tree remedy) {
         String verb = StepIds.verb(remedy).orElse("");
-        Tree what = remedy.at(verb).orElse(remedy);
+
         List<Tree> open = steps.stream().filter(StepTies::stays).toList();
         if (verb.equals(Remedy.Heal.FACTS.word())) {
-            List<String> named = words(what);
-            return open.stream()
-                    .filter(fault -> named.isEmpty()
-                            || named.contains(StepIds.written(fault).orElse("")))
-                    .toList();
+            return isHealOfAll(remedy)
+                    ? inForceBefore(remedy)
+                    : open.stream().filter(fault -> isNamedBy(remedy, fault)).toList();
         }
         if (verb.equals(Remedy.Resume.FACTS.word())) {
             return open.stream()
@@ -58,13 +56,40 @@ record StepTies(List<Tree> steps) {
                 .isPresent();
     }
 
+    private static boolean isHealOfAll(Tree step) {
+        return step.at(Remedy.Heal.FACTS.word())
+                .filter(what -> words(what).isEmpty())
+                .isPresent();
+    }
+
+    private static boolean isNamedBy(Tree step, Tree fault) {
+        return step.at(Remedy.Heal.FACTS.word())
+                .filter(what -> words(what).contains(StepIds.written(fault).orElse("")))
+                .isPresent();
+    }
+
+    /** What stands above a heal of everything and is not healed there; if it is repeated, all. */
+    private List<Tree> inForceBefore(Tree heal) {
+        boolean isRepeated = heal.at(StepKeys.EVERY.name()).isPresent();
+        List<Tree> open = new ArrayList<>();
+        for (Tree above : isRepeated ? steps : steps.subList(0, steps.indexOf(heal))) {
+            open.removeIf(fault -> !isRepeated && (isHealOfAll(above) || isNamedBy(above, fault)));
+            if (stays(above) && !takesDown(above)) {
+                open.add(above);
+            }
+        }
+        return open;
+    }
+
     /** What stands between a restart and the one of the same nodes above it. */
     private List<Tree> downBefore(Tree restart) {
         List<Tree> down = new ArrayList<>();
         for (Tree above : steps.subList(0, steps.indexOf(restart))) {
             if (isRestart(above) && nodes(above).equals(nodes(restart))) {
                 down.clear();
-            } else if (stays(above) && takesDown(above) && mayMeet(above, restart)) {
+            } else if (stays(above)
+                    && (takesDown(above) || hangs(above))
+                    && mayMeet(above, restart)) {
                 down.add(above);
             }
         }
@@ -81,6 +106,10 @@ record StepTies(List<Tree> steps) {
                 || facts(step)
                         .filter(facts -> facts.effect() == VerbFacts.Effect.ENDS)
                         .isPresent();
+    }
+
+    private static boolean hangs(Tree step) {
+        return has(step, MachineFault.Pause.FACTS) || has(step, MachineFault.StallActor.FACTS);
     }
 
     private static boolean has(Tree step, VerbFacts verb) {

@@ -185,25 +185,52 @@ final class SwarmDraw {
         do {
             count = gone.size();
             for (Tree remedy : ties.steps()) {
-                ties.endedBy(remedy).stream()
+                endedBy(remedy).stream()
                         .filter(fault -> isPresent(fault, gone))
-                        .flatMap(fault -> Stream.concat(
-                                        Stream.of(remedy), ties.awaited(remedy).stream())
-                                .filter(needed -> mayFollow(needed, fault)))
                         .toList()
-                        .forEach(needed -> gone.remove(id(needed)));
+                        .forEach(fault -> keep(remedy, fault, gone));
+                // What waits for a restart would go with it.
+                if (isAlone(remedy, gone)) {
+                    waitingFor(remedy, gone)
+                            .findFirst()
+                            .ifPresent(next -> keep(endedBy(remedy).get(0), next, gone));
+                }
             }
         } while (gone.size() < count);
         for (Tree restart : ties.steps()) {
-            List<Tree> down = StepTies.isRestart(restart) ? ties.endedBy(restart) : List.of();
-            if (!down.isEmpty()
-                    && isPresent(restart, gone)
-                    && down.stream()
-                            .allMatch(fault ->
-                                    !isPresent(fault, gone) && mayFollow(restart, fault))) {
+            if (isAlone(restart, gone)
+                    && waitingFor(restart, gone).findAny().isEmpty()
+                    && endedBy(restart).stream().allMatch(fault -> mayFollow(restart, fault))) {
                 gone.add(id(restart));
             }
         }
+    }
+
+    /** What the file itself leaves out is not the swarm's to pair. */
+    private List<Tree> endedBy(Tree remedy) {
+        return ties.endedBy(remedy).stream()
+                .filter(fault -> variants.stream().anyMatch(variant -> isLeftIn(fault, variant)))
+                .toList();
+    }
+
+    /** Whether it is a restart that is left without what took its node down. */
+    private boolean isAlone(Tree step, List<String> gone) {
+        List<Tree> down = StepTies.isRestart(step) ? endedBy(step) : List.of();
+        return !down.isEmpty()
+                && isPresent(step, gone)
+                && down.stream().noneMatch(fault -> isPresent(fault, gone));
+    }
+
+    private Stream<Tree> waitingFor(Tree step, List<String> gone) {
+        return ties.steps().stream()
+                .filter(other -> isPresent(other, gone) && waitsFor(other, step::equals));
+    }
+
+    /** Takes a step back in, with what it waits for, because another one needs it. */
+    private void keep(Tree step, Tree cause, List<String> gone) {
+        Stream.concat(Stream.of(step), ties.awaited(step).stream())
+                .filter(needed -> mayFollow(needed, cause))
+                .forEach(needed -> gone.remove(id(needed)));
     }
 
     private boolean isPresent(Tree step, List<String> gone) {

@@ -445,4 +445,30 @@ final class SwarmDrawTest {
         assertThat(whole).isBetween(40, 90);
         assertThat(subsets).containsKeys("p0 p1 p2", "other");
     }
+
+    @Test
+    void a_restart_stays_for_what_waits_for_it_and_for_a_node_that_hangs() throws Exception {
+        assertThat(countedSubsets("""
+                        - { at: 3s, id: k, kill: n1 }
+                        - { at: 6s, id: r, restart: n1 }
+                        - { after: r, id: work, sql: SELECT 1 }
+                        - { at: 30s, id: p, pause: n2, for: 1s }
+                        """)).containsOnlyKeys("k r work", "k p r work");
+        assertThat(countedSubsets("""
+                        - { at: 3s, id: p, pause: n1 }
+                        - { at: 6s, id: k, kill: n1 }
+                        - { at: 9s, id: r, restart: n1 }
+                        """)).containsOnlyKeys("p r", "k r", "k p r");
+    }
+
+    @Test
+    void a_heal_of_everything_holds_no_fault_back_that_it_does_not_end() throws Exception {
+        assertThat(countedSubsets("""
+                        - { at: 3s, id: a, isolate: n1 }
+                        - { after: a, wait: 3s, id: a2, heal: {} }
+                        - { at: 20s, id: b, pause: n2 }
+                        - { after: b, wait: 3s, id: b2, heal: {} }
+                        - { at: 40s, id: c, kill: n3 }
+                        """)).hasSize(7);
+    }
 }

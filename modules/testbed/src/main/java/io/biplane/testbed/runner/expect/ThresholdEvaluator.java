@@ -228,7 +228,7 @@ public final class ThresholdEvaluator {
     /** A count is that of as long a time as the window has, of a load while that runs. */
     private OptionalDouble before(Threshold threshold, Samples.Window window) {
         Samples.Window calm = windows.before(threshold.metric());
-        Samples.Window now = windows.loaded(threshold.metric(), window);
+        Samples.Window now = windows.loadedIfAny(threshold.metric(), window);
         boolean isCount = threshold.metric().unit() == Metric.Unit.COUNT;
         // Divided last, so that a whole number stays one.
         return measure(threshold, new Windows.Named("", calm)).stream()
@@ -321,15 +321,12 @@ public final class ThresholdEvaluator {
             // The load runs in another virtual cluster, so this one has no operations of it.
             return ofLoad.metric().isKnownOfNone() ? OptionalDouble.of(0) : OptionalDouble.empty();
         }
-        // A rate is that of the time in which the load runs, if there is any.
-        Samples.Window loaded = windows.loaded(metric, window);
-        boolean isRate = ofLoad.metric() == LoadMetric.THROUGHPUT
-                && loaded.fromNanos() < loaded.untilNanos();
+        boolean isRate = ofLoad.metric() == LoadMetric.THROUGHPUT;
         return LoadMeasures.value(
                 ofLoad.metric(),
                 samples.get().total(ofLoad.operation().orElse(""), window),
                 samples.get(),
-                isRate ? loaded : window);
+                isRate ? windows.loadedIfAny(metric, window) : window);
     }
 
     /** Service times are those of what was sent; how much never was has to be said beside them. */

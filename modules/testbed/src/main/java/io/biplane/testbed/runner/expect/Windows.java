@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Turns the scopes of a scenario into stretches of the run that happened. */
 final class Windows {
+    /** Our choice. */
+    private static final long RATE_NANOS_MIN = 1_000_000_000L;
+
     private final Scenario scenario;
     private final List<FaultWindow> faults;
     /** Without marks, which do not shorten what is measured behind another step. */
@@ -90,8 +93,17 @@ final class Windows {
         return loaded(metric, before());
     }
 
+    /**
+     * What rates and counts are spread over: the part of a window in which the load runs, or all of
+     * it if that is less than a second, in which one operation more or less would decide.
+     */
+    Samples.Window loadedIfAny(Metric metric, Samples.Window window) {
+        Samples.Window loaded = loaded(metric, window);
+        return loaded.untilNanos() - loaded.fromNanos() >= RATE_NANOS_MIN ? loaded : window;
+    }
+
     /** The part of a window in which operations of a metric's load are due; it may be empty. */
-    Samples.Window loaded(Metric metric, Samples.Window window) {
+    private Samples.Window loaded(Metric metric, Samples.Window window) {
         if (!(metric instanceof Metric.OfLoad ofLoad)) {
             return window;
         }
