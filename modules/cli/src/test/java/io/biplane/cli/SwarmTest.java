@@ -57,6 +57,13 @@ class SwarmTest {
         return scenario("lease_acquired", bound);
     }
 
+    /** For a gate, which wants the bound decided with each seed. */
+    private Path outlastingItsOutage(String sometimes) throws Exception {
+        Path file = scenario(sometimes, "20s");
+        return Files.writeString(
+                file, Files.readString(file).replace("horizon: 4s", "horizon: 8s"));
+    }
+
     private Path scenario(String sometimes, String bound) throws Exception {
         return Files.writeString(
                 folder.resolve("small.yaml"),
@@ -461,8 +468,8 @@ class SwarmTest {
 
     @Test
     void a_gate_is_not_green_before_enough_was_tried() throws Exception {
-        scenario(
-                "lease_acquired, drained, \"event(node.moved)\", \"event(session.opened)\"", "20s");
+        outlastingItsOutage(
+                "lease_acquired, drained, \"event(node.moved)\", \"event(session.opened)\"");
         Session gate = session("a");
         assertThat(run(
                         gate,
@@ -501,7 +508,7 @@ class SwarmTest {
             now[0] += 25_000_000_000L;
             return real.run(request, observer);
         });
-        scenario("20s");
+        outlastingItsOutage("lease_acquired");
         assertThat(run(late, "--seeds", "1..9", "--jobs", "1", "--gate", "--budget", "1m"))
                 .isEqualTo(3);
         assertThat(late.out()).contains("runs: 2 came to a verdict, 9 have to", "2 of 9 runs");
@@ -651,7 +658,7 @@ class SwarmTest {
      */
     @Test
     void a_gate_is_not_green_when_nobody_looks() throws Exception {
-        Path file = scenario("leader_changed", "20s");
+        Path file = outlastingItsOutage("leader_changed");
         String unchecked = Files.readString(file);
         String checked =
                 unchecked.replace("expect:\n", "expect:\n  always: [no_lost_writes(kv)]\n");
