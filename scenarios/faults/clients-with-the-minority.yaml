@@ -27,5 +27,5 @@ horizon: 20s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired]
-  during cut: { kv.unavailable: "> 5s" }
+  during cut: { kv.unavailable: "> 6s" }
   within 5s of cut: { kv.errors: 0, kv.unavailable: < 1s }

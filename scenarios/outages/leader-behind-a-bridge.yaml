@@ -2,7 +2,7 @@
 scenario: the old leader is behind a bridge
 description: >-
   Four nodes see one in the middle, and the leader sees no other. It keeps no quorum and steps down. With leader leases (25.2) its lease
-  ends with that, and one election is enough; without pre-vote terms climb without an end. An epoch lease (24.1) lives on, as its
+  ends with that, and one election is enough; with plain Raft nobody serves until the heal. An epoch lease (24.1) lives on, as its
   holder reaches the liveness range: the new leader hands leadership back to it again and again, and it can never win. That comes of
   the rule that leadership follows the lease; no public report of it is known to us. Sources:
   decentralizedthoughts.github.io, 12 December 2020, "Raft does not guarantee liveness in the face of network faults";
