@@ -28,4 +28,5 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired]
   during cut: { kv.unavailable: "> 6s" }
-  within 5s of cut: { kv.errors: 0, kv.unavailable: < 1s }
+  # An attempt to connect that began during the cut sends again after 1, 2, 4 and 8 s.
+  within 8s of cut: { kv.errors: 0, kv.unavailable: < 1s }
