@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.function.DoublePredicate;
 
 /**
- * Why a time of a load is only known to be at least as long as it was measured (decision 0382).
+ * Why a time of a load is only known to be at least as long as it was measured (decisions 0382 and
+ * 0384).
  *
  * @param samples of that load
  * @param endNanos where the run ended
@@ -82,9 +83,11 @@ record Doubts(
         if (!isAlike.test(atWorst) || total.unanswered() > 0 && atWorst >= load.timeoutNanos()) {
             return Optional.of("the run ends while operations wait");
         }
+        // A few answers keep a mean below the timeout.
         return Optional.of(total.unanswered() + " of " + (total.ok() + total.errors())
                         + " operations got no answer")
-                .filter(why -> total.unanswered() > total.ok());
+                .filter(why ->
+                        metric.metric() == LoadMetric.MEAN && total.unanswered() > total.ok());
     }
 
     private String operation() {
