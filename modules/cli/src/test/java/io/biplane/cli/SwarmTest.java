@@ -57,7 +57,7 @@ class SwarmTest {
         return scenario("lease_acquired", bound);
     }
 
-    /** For a gate, which wants the bound decided with each seed. */
+    /** The bound is decided with each seed, so that none runs out. */
     private Path outlastingItsOutage(String sometimes) throws Exception {
         Path file = scenario(sometimes, "20s");
         return Files.writeString(
@@ -164,7 +164,7 @@ class SwarmTest {
             order.add(request.header().first().seed());
             return real.run(request, observer);
         });
-        scenario("20s");
+        outlastingItsOutage("lease_acquired");
         assertThat(run(again, "--seeds", "2..5", "--jobs", "1")).isEqualTo(0);
         assertThat(order).containsExactly(2L, 3L, 4L, 5L);
         assertThat(folder.resolve("a/swarm-corpus.tsv"))
@@ -237,7 +237,7 @@ class SwarmTest {
     @Test
     @Tag("slow")
     void some_runs_are_made_again_by_another_process() throws Exception {
-        Path file = scenario("20s");
+        Path file = outlastingItsOutage("lease_acquired");
         Session same = session("a");
         assertThat(same.run("swarm", file.toString(), "--seeds", "1..4", "--repeat", "2"))
                 .as(same.out() + same.err())
