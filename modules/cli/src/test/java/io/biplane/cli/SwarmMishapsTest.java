@@ -184,17 +184,8 @@ class SwarmMishapsTest {
     void what_a_variant_has_broken_stands_when_the_budget_ends_in_the_next() throws IOException {
         String two = file("two.yaml", BROKEN + "compare: { horizon: [1s, 2s] }\n");
         AtomicLong now = new AtomicLong();
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        RunObserver slow = new RunObserver() {
-            @Override
-            public void variantEnded(VariantResult result) {
-                now.set(3_600_000_000_000L);
-            }
-        };
-        Session session = new Session()
-                .with("BIPLANE_OUT", folder.resolve("store").toString())
-                .with(now::get)
-                .with((request, observer) -> real.run(request, slow));
+        Session session =
+                behindEachVariant(new Session().with(now::get), () -> now.set(3_600_000_000_000L));
 
         assertThat(told(session, 1, two, "--seeds=1", "--budget=1m"))
                 .contains("kv.p99 < 1us", "not run in a fresh process");
@@ -490,15 +481,20 @@ class SwarmMishapsTest {
     private Session slowBehindTheFirstVariant() {
         AtomicLong step = new AtomicLong();
         AtomicLong now = new AtomicLong();
+        return behindEachVariant(
+                new Session().with(() -> now.addAndGet(step.get())),
+                () -> step.set(2_000_000_000L));
+    }
+
+    private Session behindEachVariant(Session session, Runnable action) {
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        RunObserver slowing = new RunObserver() {
+        RunObserver acting = new RunObserver() {
             @Override
             public void variantEnded(VariantResult result) {
-                step.set(2_000_000_000L);
+                action.run();
             }
         };
-        return session(new Session().with(() -> now.addAndGet(step.get())), seed -> {})
-                .with((request, observer) -> real.run(request, slowing));
+        return session(session, seed -> {}).with((request, observer) -> real.run(request, acting));
     }
 
     @Test

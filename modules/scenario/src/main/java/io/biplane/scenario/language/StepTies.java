@@ -56,6 +56,15 @@ record StepTies(List<Tree> steps) {
                 .isPresent();
     }
 
+    /** Whether it is a {@code resume}, or a {@code heal} that names its fault. */
+    static boolean endsOneFault(Tree step) {
+        return has(step, Remedy.Resume.FACTS) || has(step, Remedy.Heal.FACTS) && !isHealOfAll(step);
+    }
+
+    static String id(Tree step) {
+        return StepIds.written(step).orElse("");
+    }
+
     private static boolean isHealOfAll(Tree step) {
         return step.at(Remedy.Heal.FACTS.word())
                 .filter(what -> words(what).isEmpty())
@@ -64,7 +73,7 @@ record StepTies(List<Tree> steps) {
 
     private static boolean isNamedBy(Tree step, Tree fault) {
         return step.at(Remedy.Heal.FACTS.word())
-                .filter(what -> words(what).contains(StepIds.written(fault).orElse("")))
+                .filter(what -> words(what).contains(id(fault)))
                 .isPresent();
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language;
 
+import static io.biplane.scenario.language.StepTies.id;
+
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.bind.StepIds;
 import io.biplane.scenario.language.grammar.BuggifyPoints;
@@ -13,7 +15,6 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Fork;
-import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.VerbFacts;
 
 import java.util.ArrayList;
@@ -242,10 +243,6 @@ final class SwarmDraw {
         return isBehindFork(step) || !isBehindFork(cause);
     }
 
-    private static String id(Tree step) {
-        return StepIds.written(step).orElse("");
-    }
-
     /** What waits for another step may never come; a run without any fault would tell nothing. */
     private void keepOne(List<Tree> all, List<Tree> left, List<String> gone, List<Long> seeds) {
         boolean hasFaults = left.stream().anyMatch(SwarmDraw::isFault);
@@ -257,7 +254,7 @@ final class SwarmDraw {
                 .toList());
         if (firm.isEmpty()) {
             // A remedy goes with its fault.
-            firm = notWaiting(worth, other -> all.contains(other) || endsOneFault(other));
+            firm = notWaiting(worth, other -> all.contains(other) || StepTies.endsOneFault(other));
         }
         if (firm.isEmpty()) {
             firm = notWaiting(worth, all::contains);
@@ -276,15 +273,6 @@ final class SwarmDraw {
         return ties.awaited(step).stream().anyMatch(isMeant);
     }
 
-    private static boolean endsOneFault(Tree step) {
-        return step.at(Remedy.Resume.FACTS.word()).isPresent()
-                || step.at(Remedy.Heal.FACTS.word())
-                        .filter(heal -> heal instanceof Tree.Scalar id
-                                ? !id.text().isEmpty()
-                                : !heal.keys().isEmpty())
-                        .isPresent();
-    }
-
     /** Whether the keys {@code faults} and {@code omit} let a step be carried out. */
     private boolean isLeftIn(Tree step, Tree variant) {
         String verb = StepIds.verb(step).orElse("");
@@ -292,7 +280,7 @@ final class SwarmDraw {
         return (variant.at(ScenarioKeys.FAULTS.name()).isEmpty()
                         || words(variant, ScenarioKeys.FAULTS.name()).contains(verb))
                 && !omitted.contains(verb)
-                && !omitted.contains(StepIds.written(step).orElse(""));
+                && !omitted.contains(id(step));
     }
 
     private static List<Tree> items(Tree tree, String key) {
@@ -346,9 +334,9 @@ final class SwarmDraw {
     /** A range of times becomes its lower half, its upper half, or stays. */
     private void strengths() {
         for (Tree step : StepKeys.stepsOf(file)) {
-            String id = StepIds.written(step).orElse("");
+
             for (String key : List.of(StepKeys.EVERY.name(), StepKeys.FOR.name())) {
-                String path = TIMELINE + "." + id + "." + key;
+                String path = TIMELINE + "." + id(step) + "." + key;
                 int part = random(path, isBehindFork(step) ? seeds : shared()).nextInt(3);
                 step.at(key)
                         .filter(value -> part < 2)
