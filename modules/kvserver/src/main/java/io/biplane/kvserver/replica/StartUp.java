@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.kv.api.LeaseKind;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
@@ -83,6 +84,10 @@ record StartUp(
                 support,
                 context.observer().raft(context.range(), context.self(), id),
                 context.nowNanos());
+        // With other leases the group is awake, or the promise in the log protects its leader.
+        if (state.flatMap(RangeState::lease).filter(lease -> lease.kind() == LeaseKind.EPOCH).isPresent()) {
+            core.wakeVoters();
+        }
         Optional<RangeMachine> machine = state.map(known -> RangeMachine.at(
                 known, context.engine(), context::writtenFormat, context.checksLeaseSequence()));
         long formerLease = state.flatMap(RangeState::lease)

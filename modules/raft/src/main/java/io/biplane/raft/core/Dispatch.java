@@ -101,13 +101,9 @@ final class Dispatch {
         }
         // Still asleep when judging: the question is refused once, and wakes.
         boolean isRefused = isWithheld(message, nowNanos);
-        s.quiescence.wake(nowNanos);
+        s.quiescence.wakeBy(message.from(), nowNanos);
         if (isRefused) {
             s.leaderContactAtNanos = nowNanos;
-        }
-        // Left asleep, a leader that the sender does not reach would soon be missed here, too.
-        if (!s.isLeader() && !s.leader.isNone() && !s.leader.is(message.from())) {
-            s.outbox.send(new Wake(s.self, s.leader, s.term));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.raft.core;
 
+import io.biplane.raft.ReplicaId;
+import io.biplane.raft.message.RaftMessage.Wake;
 import io.biplane.raft.message.RaftMessage.Heartbeat;
 import io.biplane.raft.progress.Progress;
 
@@ -66,8 +68,16 @@ final class Quiescence {
         }
     }
 
-    /** Timers run again: a leader beats at once, a follower waits a full timeout. */
+    /** Wakes for a reason of this replica's own. */
     void wake(long nowNanos) {
+        wakeBy(s.self, nowNanos);
+    }
+
+    /**
+     * Timers run again: a leader beats at once, a follower waits a full timeout. Left asleep, a
+     * leader would be missed by then, so it is woken too, unless it is the {@code waker}.
+     */
+    void wakeBy(ReplicaId waker, long nowNanos) {
         if (!s.quiesced) {
             return;
         }
@@ -77,6 +87,19 @@ final class Quiescence {
             s.quorumCheckDeadlineNanos = nowNanos + s.config.timing().timeoutNanosMin();
         } else {
             s.roles.restartElectionTimer(nowNanos);
+            if (!s.leader.isNone() && !s.leader.is(waker)) {
+                s.outbox.send(new Wake(s.self, s.leader, s.term));
+            }
+        }
+    }
+
+    /** Whichever voter leads is to speak. */
+    void wakeVoters() {
+        for (int i = 0; i < s.tracker.size(); i++) {
+            ReplicaId to = s.tracker.at(i).replica();
+            if (!to.is(s.self) && s.tracker.configuration().isVoter(to)) {
+                s.outbox.send(new Wake(s.self, to, s.term));
+            }
         }
     }
 }

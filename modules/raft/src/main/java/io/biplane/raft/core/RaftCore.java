@@ -369,7 +369,15 @@ public final class RaftCore {
         return s.quiescence.quiesce(nowNanos);
     }
 
-    /** Wakes this replica, for example because its leader's node died. */
+    /**
+     * For a replica that has just started in a group that may sleep. It knows no leader, and would
+     * vote for anybody until one speaks.
+     */
+    public void wakeVoters() {
+        s.quiescence.wakeVoters();
+    }
+
+    /** Wakes this replica and its leader, for example because the leader's node seems dead. */
     public void wake(long nowNanos) {
         s.quiescence.wake(nowNanos);
     }
