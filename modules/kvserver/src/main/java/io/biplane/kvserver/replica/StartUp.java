@@ -1,11 +1,11 @@
 package io.biplane.kvserver.replica;
 
-import io.biplane.kv.api.LeaseKind;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.LeaseKind;
 import io.biplane.kvserver.apply.RangeMachine;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.command.ReplicatedCommand;
@@ -85,7 +85,9 @@ record StartUp(
                 context.observer().raft(context.range(), context.self(), id),
                 context.nowNanos());
         // With other leases the group is awake, or the promise in the log protects its leader.
-        if (state.flatMap(RangeState::lease).filter(lease -> lease.kind() == LeaseKind.EPOCH).isPresent()) {
+        if (state.flatMap(RangeState::lease)
+                .filter(lease -> lease.kind() == LeaseKind.EPOCH)
+                .isPresent()) {
             core.wakeVoters();
         }
         Optional<RangeMachine> machine = state.map(known -> RangeMachine.at(

@@ -1,8 +1,8 @@
 package io.biplane.raft.core;
 
 import io.biplane.raft.ReplicaId;
-import io.biplane.raft.message.RaftMessage.Wake;
 import io.biplane.raft.message.RaftMessage.Heartbeat;
+import io.biplane.raft.message.RaftMessage.Wake;
 import io.biplane.raft.progress.Progress;
 
 /**

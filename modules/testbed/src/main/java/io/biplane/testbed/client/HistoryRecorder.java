@@ -30,8 +30,8 @@ final class HistoryRecorder implements OperationRecorder {
     /** What each client gave up and its session may still answer. */
     private final Map<String, Late> late = new TreeMap<>();
 
-    /** When each client first had a session. */
-    private final Map<String, Long> connectedByClient = new TreeMap<>();
+    /** When each client first had a session, by its number. */
+    private final Map<String, Map<Integer, Long>> connectedByLoad = new TreeMap<>();
 
     private final Map<String, Client> clients = new TreeMap<>();
 
@@ -92,7 +92,9 @@ final class HistoryRecorder implements OperationRecorder {
     @Override
     public void connected(ClientConfig client, String node, long atNanos) {
         gatewayByClient.put(client.name(), node);
-        connectedByClient.putIfAbsent(client.name(), atNanos);
+        connectedByLoad
+                .computeIfAbsent(client.load().name(), any -> new TreeMap<>())
+                .putIfAbsent(client.number(), atNanos);
     }
 
     @Override
@@ -203,11 +205,13 @@ final class HistoryRecorder implements OperationRecorder {
         return gatewayByClient.getOrDefault(client, "");
     }
 
-    /** When the last of so many clients first had a session; empty when some never had one. */
-    OptionalLong allConnectedAtNanos(int clients) {
-        return connectedByClient.size() < clients
+    /** When the last of a load's clients first had a session; empty when some never had one. */
+    OptionalLong connectedAtNanos(LoadConfig load) {
+        Map<Integer, Long> byClient = connectedByLoad.getOrDefault(load.name(), new TreeMap<>());
+        return byClient.size() < load.busyClients()
                 ? OptionalLong.empty()
-                : connectedByClient.values().stream().mapToLong(at -> at).max();
+                : OptionalLong.of(
+                        byClient.values().stream().mapToLong(at -> at).max().orElse(0));
     }
 
     private HistoryEvent invocation(ClientConfig client, String node, Pending pending) {

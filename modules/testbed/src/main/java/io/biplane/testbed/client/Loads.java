@@ -321,13 +321,11 @@ public final class Loads {
     }
 
     /**
-     * When the last client first had a session, since the run's zero; empty when some never had
+     * When the last client of a load first had a session, since the run's zero; empty when some never had
      * one.
      */
-    public OptionalLong allConnectedAtNanos() {
-        return recorder.allConnectedAtNanos(loads.values().stream()
-                .mapToInt(load -> load.config().busyClients())
-                .sum());
+    public OptionalLong connectedAtNanos(String load) {
+        return recorder.connectedAtNanos(loads.get(load).config());
     }
 
     /** Whether clients gave up something that may still be answered. */

@@ -31,6 +31,8 @@ import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
+import io.biplane.testbed.runner.expect.WarmUps;
+import io.biplane.testbed.runner.expect.Windows;
 import io.biplane.testbed.runner.own.WrongStatements;
 import io.biplane.testbed.runner.swarm.Disturbances;
 import io.biplane.testbed.verdict.Finding;
@@ -58,8 +60,8 @@ final class VariantOutcome {
 
     private final List<FaultWindow> faults;
     private final List<StepOutcome> steps;
-    /** From the end of the warm-up to the end of the run. */
-    private final Samples.Window span;
+    private final WarmUps warmUps;
+    private final long endNanos;
 
     VariantOutcome(
             Scenario scenario,
@@ -67,15 +69,16 @@ final class VariantOutcome {
             Loads loads,
             Timeline timeline,
             List<FaultWindow> faults,
-            Samples.Window span) {
+            long endNanos) {
         this.scenario = scenario;
         this.recorder = recorder;
         this.loads = loads;
         this.timeline = timeline;
         this.faults = faults;
-        this.steps = timeline.outcomes(span.untilNanos());
+        this.steps = timeline.outcomes(endNanos);
         this.demands = timeline.checks();
-        this.span = span;
+        this.warmUps = new WarmUps(scenario, loads::connectedAtNanos);
+        this.endNanos = endNanos;
     }
 
     /** A run that never got as far as its zero: it failed with nothing measured. */
@@ -143,7 +146,8 @@ final class VariantOutcome {
         List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
         if (!interrupted) {
             if (!isSafetyOnly) {
-                checks.addAll(UnansweredLoads.of(scenario.loads(), loads.samples(), thresholds));
+                checks.addAll(UnansweredLoads.of(
+                        scenario.clusters(), scenario.loads(), loads.samples(), thresholds));
             }
             if (UnansweredLoads.nothingWasDue(loads.samples())) {
                 notes.add("no operation of any load was due");
@@ -175,20 +179,22 @@ final class VariantOutcome {
     }
 
     private List<Measure> measures() {
-        long endNanos = span.untilNanos();
         return LoadMeasures.ofRun(
                 loads.samples(), kind -> recorder.countBetween(kind, 0, endNanos), endNanos);
     }
 
     private void markCalms() {
-        List<Samples.Window> calms = Phases.caught(faults, span.untilNanos());
+        List<Samples.Window> calms = Phases.caught(faults, endNanos);
         loads.samples().forEach(samples -> samples.setCalms(calms));
     }
 
     private VariantResult result(Seen seen, RunVerdict verdict, VariantResult.Findings findings) {
         Simulation simulation = seen.world().simulation();
-        long endNanos = span.untilNanos();
-        List<Phase> phases = Phases.of(faults, loads.samples(), span);
+        long firstNanos = faults.isEmpty() ? endNanos : faults.get(0).fromNanos();
+        List<Phase> phases = Phases.of(
+                faults,
+                loads.samples(),
+                new Samples.Window(warmUps.ofAllNanos(firstNanos), endNanos));
         return new VariantResult(
                 scenario.variant(),
                 verdict,
@@ -316,7 +322,7 @@ final class VariantOutcome {
     }
 
     private CheckResult coverage(Coverage coverage, boolean interrupted) {
-        long count = recorder.countBetween(coverage.stateChange(), 0, span.untilNanos());
+        long count = recorder.countBetween(coverage.stateChange(), 0, endNanos);
         return new CheckResult(
                 "sometimes " + coverage.label(),
                 CheckResult.Kind.SOMETIMES,
@@ -473,18 +479,17 @@ final class VariantOutcome {
      * that.
      */
     private List<ThresholdResult> thresholds(boolean interrupted) {
-        long endNanos = Math.min(span.untilNanos(), scenario.horizonNanos());
+        long untilNanos = Math.min(endNanos, scenario.horizonNanos());
+        List<FaultWindow> fired =
+                faults.stream().filter(fault -> fault.fromNanos() <= untilNanos).toList();
         return new ThresholdEvaluator(
                         scenario,
-                        faults.stream()
-                                .filter(fault -> fault.fromNanos() <= endNanos)
-                                .toList(),
                         steps,
                         loads.samples(),
                         recorder::countBetween,
-                        new Samples.Window(span.fromNanos(), endNanos))
+                        new Windows(scenario, fired, warmUps, untilNanos))
                 .evaluate(scenario.thresholds()).stream()
-                        .map(bound -> interrupted && bound.untilNanos() >= endNanos
+                        .map(bound -> interrupted && bound.untilNanos() >= untilNanos
                                 ? bound.cutOff()
                                 : bound)
                         .toList();

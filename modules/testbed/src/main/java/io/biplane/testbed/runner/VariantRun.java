@@ -4,7 +4,6 @@ import io.biplane.base.id.NodeId;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Trace;
-import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -23,7 +22,6 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.files.Recording;
-import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Ticker;
 import io.biplane.testbed.observe.MessageRecorder;
 import io.biplane.testbed.observe.RunRecorder;
@@ -242,13 +240,8 @@ final class VariantRun implements AutoCloseable {
         }
         seconds.ended(ended, loads.samples());
         rows.ended(ended, loads.samples());
-        VariantOutcome outcome = new VariantOutcome(
-                scenario,
-                recorder,
-                loads,
-                timeline,
-                faults,
-                new Samples.Window(warmupNanos(faults), ended));
+        VariantOutcome outcome =
+                new VariantOutcome(scenario, recorder, loads, timeline, faults, ended);
         if (!interrupted) {
             stop.attempt(() -> recover(executor, targets));
         }
@@ -309,23 +302,6 @@ final class VariantRun implements AutoCloseable {
 
     private void waited(Waited what, String host, long atNanos) {
         recorder.waited(what, host, atNanos);
-    }
-
-    /** Until when {@code before} leaves everything out: clients connect, rates rise. */
-    private long warmupNanos(List<FaultWindow> faults) {
-        if (scenario.times().warmupNanos().isPresent() || scenario.loads().isEmpty()) {
-            return scenario.times().warmupNanos().orElse(0);
-        }
-        long connected = loads.allConnectedAtNanos().orElse(scenario.horizonNanos());
-        long first = faults.isEmpty() ? Long.MAX_VALUE : faults.get(0).fromNanos();
-        long fullRate = scenario.loads().stream()
-                .map(LoadSpec::arrivals)
-                .filter(arrivals -> arrivals.rampNanos() > 0 && arrivals.fromNanos() < first)
-                .mapToLong(arrivals -> arrivals.fromNanos() + arrivals.rampNanos())
-                .max()
-                .orElse(0);
-        long until = Math.max(connected, fullRate);
-        return (until + SECOND_NANOS - 1) / SECOND_NANOS * SECOND_NANOS;
     }
 
     /** The run from its zero on, led by somebody. */

@@ -42,8 +42,8 @@ public final class ScenarioKeys {
             "warmup",
             Quantities.DURATION,
             "From the beginning, what 'before' leaves out; by default until the first full second "
-                    + "in which all clients are connected and no rate rises of a load that "
-                    + "begins before the first step.");
+                    + "in which the clients of a bound's load are connected and its rate rises no more. "
+                    + "State changes count as soon as any load is connected.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> CLUSTERS = required(
             "clusters",
             new MapShape<>(Names.NAME_TYPE, ClusterKeys.CLUSTER, 1),

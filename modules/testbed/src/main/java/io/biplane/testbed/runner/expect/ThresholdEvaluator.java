@@ -45,32 +45,27 @@ public final class ThresholdEvaluator {
         long between(String kind, long fromNanos, long untilNanos);
     }
 
-    /**
-     * Over one run.
-     *
-     * @param span its warm-up and its end
-     */
+    /** Over one run. */
     public ThresholdEvaluator(
             Scenario scenario,
-            List<FaultWindow> faults,
             List<StepOutcome> steps,
             List<Samples> loads,
             EventCounts events,
-            Samples.Window span) {
+            Windows windows) {
         this.scenario = scenario;
-        this.windows = new Windows(scenario, faults, span.fromNanos(), span.untilNanos());
+        this.windows = windows;
         this.steps = List.copyOf(steps);
         this.loads = List.copyOf(loads);
         this.events = events;
 
-        this.endNanos = span.untilNanos();
+        this.endNanos = windows.endNanos();
     }
 
     /** One result a threshold and window, in file order. */
     public List<ThresholdResult> evaluate(List<Threshold> thresholds) {
         List<ThresholdResult> results = new ArrayList<>();
         for (Threshold threshold : thresholds) {
-            List<Windows.Named> found = windows.of(threshold.scope().window());
+            List<Windows.Named> found = windows.of(threshold);
             if (found.isEmpty()) {
                 results.add(new ThresholdResult(
                         threshold,
@@ -113,6 +108,8 @@ public final class ThresholdEvaluator {
                                     && isOnlyCutOff(threshold, absolute, named.window())
                             ? ThresholdResult.RUN_ENDED_FIRST
                             : "");
+        } else if (windows.lacksSteps()) {
+            measured = "no step has fired, so nothing came before one; a 'mark' would do";
         } else if (threshold.bound() instanceof Bound.TimesBefore times) {
             OptionalDouble base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
@@ -345,7 +342,7 @@ public final class ThresholdEvaluator {
     private String passedOver(Threshold threshold) {
         Scope.Window scope = threshold.scope().window();
         int fired = scope.reference().map(step -> windows.faultsOf(step).size()).orElse(0);
-        int unmeasured = fired - windows.of(scope).size();
+        int unmeasured = fired - windows.of(threshold).size();
         return unmeasured <= 0 || scope instanceof Scope.Before || scope instanceof Scope.After
                 ? ""
                 : "; " + unmeasured + " of " + fired + " firings left no time to measure";

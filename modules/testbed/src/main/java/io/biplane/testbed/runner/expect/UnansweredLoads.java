@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.expect;
 
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
@@ -29,10 +30,14 @@ public final class UnansweredLoads {
      * @param thresholds with the windows they were measured in
      */
     public static List<CheckResult> of(
-            List<LoadSpec> loads, List<Samples> samples, List<ThresholdResult> thresholds) {
+            List<ClusterSpec> clusters,
+            List<LoadSpec> loads,
+            List<Samples> samples,
+            List<ThresholdResult> thresholds) {
         List<CheckResult> checks = new ArrayList<>();
         for (Samples ofLoad : samples) {
-            if (!isAcknowledged(ofLoad) && hasUnexpected(ofLoad, thresholds)) {
+            if (!isAcknowledged(ofLoad)
+                    && hasUnexpected(ofLoad, about(ofLoad, clusters, thresholds))) {
                 LoadSpec load = loads.stream()
                         .filter(spec -> spec.name().equals(ofLoad.load()))
                         .findFirst()
@@ -68,6 +73,16 @@ public final class UnansweredLoads {
         return found[0];
     }
 
+    /** Without the bounds for other virtual clusters. */
+    private static List<ThresholdResult> about(
+            Samples load, List<ClusterSpec> clusters, List<ThresholdResult> thresholds) {
+        return thresholds.stream()
+                .filter(result -> result.threshold().scope().virtualCluster().stream()
+                        .allMatch(place ->
+                                ClusterSpec.isServedBy(clusters, load.virtualCluster(), place)))
+                .toList();
+    }
+
     private static boolean hasUnexpected(Samples samples, List<ThresholdResult> thresholds) {
         List<ThresholdResult> expecting = thresholds.stream()
                 .filter(threshold -> expectsErrors(threshold, samples))
@@ -87,12 +102,9 @@ public final class UnansweredLoads {
 
     /** Whether the bound would be broken by a load whose operations all end ok at once. */
     private static boolean expectsErrors(ThresholdResult result, Samples samples) {
-        Optional<String> virtualCluster = result.threshold().scope().virtualCluster();
         if (!(result.threshold().metric() instanceof Metric.OfLoad metric)
                 || !(result.threshold().bound() instanceof Bound.Absolute bound)
-                || !metric.load().equals(samples.load())
-                || virtualCluster.isPresent()
-                        && !virtualCluster.get().equals(samples.virtualCluster())) {
+                || !metric.load().equals(samples.load())) {
             return false;
         }
         Bound.Comparison comparison = bound.comparison();

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.expect;
 
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Turns the scopes of a scenario into stretches of the run that happened. */
-final class Windows {
+public final class Windows {
     /** Our choice. */
     private static final long RATE_NANOS_MIN = 1_000_000_000L;
 
@@ -25,27 +26,34 @@ final class Windows {
     /** Without marks, which do not shorten what is measured behind another step. */
     private final List<FaultWindow> acts;
 
-    private final long warmupNanos;
+    private final WarmUps warmUps;
     private final long endNanos;
 
-    /**
-     * The windows of one run.
-     *
-     * @param warmupNanos end of what {@code before} leaves out
-     */
-    Windows(Scenario scenario, List<FaultWindow> faults, long warmupNanos, long endNanos) {
+    /** The windows of a run that has ended at {@code endNanos}. */
+    public Windows(Scenario scenario, List<FaultWindow> faults, WarmUps warmUps, long endNanos) {
         this.scenario = scenario;
         this.faults = List.copyOf(faults);
         this.acts = faults.stream().filter(fault -> !fault.isMark()).toList();
-        this.warmupNanos = warmupNanos;
+        this.warmUps = warmUps;
         this.endNanos = endNanos;
     }
 
     /** A stretch and the step it belongs to; no step for the whole run. */
     record Named(String step, Samples.Window window) {}
 
-    /** The windows a scope means; empty when none of its steps fired. */
-    List<Named> of(Scope.Window scope) {
+    long endNanos() {
+        return endNanos;
+    }
+
+    /** Whether the run would be compared with itself, and is no control that is meant to be. */
+    boolean lacksSteps() {
+        return faults.isEmpty() && scenario.omitted().steps() == 0;
+    }
+
+    /** The windows that a bound's scope means; empty when none of its steps fired. */
+    List<Named> of(Threshold threshold) {
+        Scope.Window scope = threshold.scope().window();
+        Metric metric = threshold.metric();
         if (scope instanceof Scope.Whole) {
             return List.of(new Named("", new Samples.Window(0, endNanos)));
         }
@@ -62,10 +70,10 @@ final class Windows {
         }
         if (scope instanceof Scope.Before before) {
             return before.step().isEmpty()
-                    ? List.of(new Named("", before()))
+                    ? List.of(new Named("", beforeAll(metric)))
                     : windowsOf(
                             faultsOf(before.step().get()).stream().limit(1),
-                            fault -> new Samples.Window(warmupNanos, fault.fromNanos()));
+                            fault -> warm(metric, fault.fromNanos()));
         }
         Scope.After after = (Scope.After) scope;
         return after.step().isEmpty()
@@ -83,14 +91,19 @@ final class Windows {
     }
 
     /** From the end of the warm-up until the first step fired; empty when that fired earlier. */
-    Samples.Window before() {
-        long first = faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
-        return new Samples.Window(Math.min(warmupNanos, first), first);
+    private Samples.Window beforeAll(Metric metric) {
+        return warm(
+                metric, faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos));
+    }
+
+    private Samples.Window warm(Metric metric, long untilNanos) {
+        return new Samples.Window(
+                Math.min(warmUps.ofNanos(metric, untilNanos), untilNanos), untilNanos);
     }
 
     /** What {@code Nx before} compares a metric with: of a load, only while that runs. */
     Samples.Window before(Metric metric) {
-        return loaded(metric, before());
+        return loaded(metric, beforeAll(metric));
     }
 
     /**

@@ -36,7 +36,7 @@ class UnansweredLoadsTest {
     private final List<ThresholdResult> thresholds = new ArrayList<>();
 
     private List<CheckResult> checks() {
-        return UnansweredLoads.of(List.of(load()), List.of(samples), thresholds);
+        return UnansweredLoads.of(List.of(), List.of(load()), List.of(samples), thresholds);
     }
 
     private static LoadSpec load() {
