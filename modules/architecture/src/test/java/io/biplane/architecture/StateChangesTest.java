@@ -54,6 +54,7 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("client.reconnected", "session_moved is the half that is asked for");
         WITHOUT_A_WORD.put("clock.unreliable", "clock_stopped is what it comes to by default");
         WITHOUT_A_WORD.put("clock.waiting", "each restart has one");
+        WITHOUT_A_WORD.put("liveness.support_kept", "it is there for the causes of an outage");
         WITHOUT_A_WORD.put("cluster.refused", "no scenario starts the disk of another cluster");
         WITHOUT_A_WORD.put("connection.refused", "each machine that was wiped may have some");
         WITHOUT_A_WORD.put("descriptor_lease.awaited", "few scenarios change schemas amid faults");

@@ -54,6 +54,12 @@ final class PartialBatchSender {
      */
     private static final int SEARCH_AFTER_ROUNDS = 3;
 
+    /**
+     * For so many rounds, a second and a half, replicas that name each other are waited for; then
+     * the others are asked, as who is cut off with a former holder names that for ever. Our choice.
+     */
+    private static final int PATIENT_ROUNDS = 5;
+
     private static final int SEARCHED_NODES = 5;
 
     private final RangeId metaRange;
@@ -277,7 +283,9 @@ final class PartialBatchSender {
             outputs.add(new RouterOutput.Emit(
                     new KvChange.RequestRedirected(partial.range().id(), asked, holder.get())));
             ask(partial, holder.get(), nowNanos);
-        } else if (holder.filter(partial::wasAsked).isPresent() && !peers.isCutOff(holder.get())) {
+        } else if (partial.failedRounds() < PATIENT_ROUNDS
+                && holder.filter(partial::wasAsked).isPresent()
+                && !peers.isCutOff(holder.get())) {
             // It refused in this round already: the lease is on its way. Give it time.
             pause(partial, nowNanos);
         } else if (!asked.equals(nodes.self())

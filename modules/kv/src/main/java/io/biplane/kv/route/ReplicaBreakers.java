@@ -313,7 +313,11 @@ final class ReplicaBreakers {
         for (Attempts.Attempt attempt : attempts.open()) {
             Breaker breaker = breakers.get(new Replica(attempt.range(), attempt.target()));
             if (breaker != null && breaker.isTripped()) {
-                boolean hasGrace = nowNanos - breaker.trippedAtNanos() < nanos(WRITE_GRACE);
+                long graceEndNanos = breaker.trippedAtNanos() + nanos(WRITE_GRACE);
+                boolean hasGrace = nowNanos < graceEndNanos;
+                if (hasGrace) {
+                    nextLookNanos = Math.min(nextLookNanos, graceEndNanos);
+                }
                 stuck.add(new Stuck(attempt, hasGrace));
             }
         }

@@ -258,6 +258,19 @@ public sealed interface KvServerChange extends StateChange {
         }
     }
 
+    /** A store that has just been started again does not yet withdraw support that has run out. */
+    record SupportKept(NodeId peer, long leftNanos) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "liveness.support_kept";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("peer", peer, "left", ClockText.duration(leftNanos));
+        }
+    }
+
     /**
      * A starting node waits until its clock is past all that an earlier process may have used.
      *

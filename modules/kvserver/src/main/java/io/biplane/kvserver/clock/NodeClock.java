@@ -96,7 +96,9 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
         /** Persist the next bound. */
         PERSIST,
         /** Somebody's timestamp was refused: is it this node's clock? */
-        LOOK
+        LOOK,
+        /** The peers that were asked again have had their time. */
+        CONFIRM
     }
 
     /** What it tells the process. */
@@ -214,6 +216,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
                 .onMessageEquals(Timer.PING, this::onPingTimer)
                 .onMessageEquals(Timer.PERSIST, this::onPersist)
                 .onMessageEquals(Timer.LOOK, this::onLook)
+                .onMessageEquals(Timer.CONFIRM, this::onConfirm)
                 .build();
     }
 
@@ -248,7 +251,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
             return this;
         }
         boolean hasWaited = beginAfterNanos != Long.MIN_VALUE;
-        if (hasWaited && look()) {
+        if (hasWaited && judge()) {
             return this;
         }
         if (persistIntervalNanos > 0) {
@@ -373,7 +376,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
                 pong.sentAtNanos(),
                 pong.wallNanos(),
                 setup.services().monotonicNanos());
-        return this;
+        return timers.isTimerActive(Timer.CONFIRM) && remote.isAnswered() ? onConfirm() : this;
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
@@ -390,10 +393,37 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
         return this;
     }
 
-    /** Whether the process has to end; tells so. */
+    private Behavior<Command> onConfirm() {
+        timers.cancel(Timer.CONFIRM);
+        judge();
+        return this;
+    }
+
+    /**
+     * Whether nothing else is to be done now. A clock that seems off is held against new answers
+     * first: all clocks may have been set alike, as for a leap second.
+     */
     private boolean look() {
-        Standing standing =
-                remote.standing(setup.clock().wallNanos(), setup.services().monotonicNanos());
+        if (isUnreliable || !standing().isUnreliable()) {
+            return judge();
+        }
+        if (!timers.isTimerActive(Timer.CONFIRM)) {
+            pingAll();
+            timers.startSingleTimer(
+                    Timer.CONFIRM,
+                    Timer.CONFIRM,
+                    Duration.ofNanos(setup.config().clocks().toleratedNanos()));
+        }
+        return true;
+    }
+
+    private Standing standing() {
+        return remote.standing(setup.clock().wallNanos(), setup.services().monotonicNanos());
+    }
+
+    /** Whether the process has to end; tells so. */
+    private boolean judge() {
+        Standing standing = standing();
         boolean wasUnreliable = isUnreliable;
         isUnreliable = standing.isUnreliable();
         if (!isUnreliable) {

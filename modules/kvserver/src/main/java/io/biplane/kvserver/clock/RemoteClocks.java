@@ -53,7 +53,11 @@ final class RemoteClocks {
      * @param anchorNanos the peer's wall clock less this machine's monotonic clock
      * @param uncertaintyNanos half the round trip
      */
-    private record Measured(long ping, long anchorNanos, long uncertaintyNanos) {}
+    private record Measured(long ping, long anchorNanos, long uncertaintyNanos) {
+        Offset from(long ownAnchorNanos) {
+            return new Offset(anchorNanos - ownAnchorNanos, uncertaintyNanos);
+        }
+    }
 
     /**
      * Where a peer's clock is from here.
@@ -152,8 +156,22 @@ final class RemoteClocks {
         for (Measured measured : peer.window) {
             best = measured.uncertaintyNanos() < best.uncertaintyNanos() ? measured : best;
         }
-        long offset = best.anchorNanos() - (wallNanos - nowNanos);
-        return Optional.of(new Offset(offset, best.uncertaintyNanos()));
+        Offset offset = best.from(wallNanos - nowNanos);
+        // Both clocks may have been set alike, and then older answers tell nothing.
+        Measured newest = peer.window.peekLast();
+        Offset now = newest.from(wallNanos - nowNanos);
+        boolean hasMoved = Math.abs(newest.anchorNanos() - best.anchorNanos())
+                > newest.uncertaintyNanos() + best.uncertaintyNanos();
+        return Optional.of(hasMoved && !isWithin(offset) && isWithin(now) ? now : offset);
+    }
+
+    private boolean isWithin(Offset offset) {
+        return Math.abs(offset.nanos()) - offset.uncertaintyNanos() <= toleratedNanos;
+    }
+
+    /** Whether all peers have answered their last ping. */
+    boolean isAnswered() {
+        return peers.values().stream().allMatch(peer -> peer.unanswered.isEmpty());
     }
 
     /** How this node's clock stands among those of its peers. */
@@ -164,8 +182,7 @@ final class RemoteClocks {
             Optional<Offset> offset = offset(peer, wallNanos, nowNanos);
             if (offset.isPresent()) {
                 measured++;
-                long surely = Math.abs(offset.get().nanos()) - offset.get().uncertaintyNanos();
-                within += surely > toleratedNanos ? 0 : 1;
+                within += isWithin(offset.get()) ? 1 : 0;
             }
         }
         return new Standing(within, measured);

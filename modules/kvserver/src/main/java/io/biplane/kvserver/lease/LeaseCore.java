@@ -11,6 +11,7 @@ import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.liveness.LivenessRecord;
+import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -168,17 +169,9 @@ public final class LeaseCore {
         if (!context.raft().leads()) {
             return leaderInstead(context);
         }
-        if (lease.isPresent() && lease.get().kind() == LeaseKind.EPOCH) {
-            Lease last = lease.get();
-            long epoch = context.liveness()
-                    .record(last.holder())
-                    .map(LivenessRecord::epoch)
-                    .orElse(0L);
-            if (epoch == last.epoch()) {
-                return last.holder().equals(context.self())
-                        ? new LeaseAdvice.HeartbeatFirst()
-                        : new LeaseAdvice.BumpEpoch(last.holder(), last.epoch());
-            }
+        Optional<LeaseAdvice> first = beforeTakeOver(lease, context);
+        if (first.isPresent()) {
+            return first.get();
         }
         if (!canHold(context)) {
             return context.wanted() == LeaseKind.EPOCH
@@ -187,6 +180,27 @@ public final class LeaseCore {
                             Optional.empty(), "no quorum supports this leader yet");
         }
         return new LeaseAdvice.Acquire(successor(lease, context));
+    }
+
+    /**
+     * What has to be done about an epoch lease that has run out before any other is asked for: its
+     * holder could still revive it. A node that is not live raises nobody's epoch, as it could not
+     * hold the next lease. Source: CockroachDB {@code pendingLeaseRequest.requestLease}.
+     *
+     * @return empty when nothing has
+     */
+    public static Optional<LeaseAdvice> beforeTakeOver(
+            Optional<Lease> lease, LeaseContext context) {
+        LivenessView liveness = context.liveness();
+        return lease.filter(last -> last.kind() == LeaseKind.EPOCH
+                        && last.epoch()
+                                == liveness.record(last.holder())
+                                        .map(LivenessRecord::epoch)
+                                        .orElse(0L))
+                .map(last -> last.holder().equals(context.self())
+                                || !liveness.isLive(context.self(), context.now())
+                        ? new LeaseAdvice.HeartbeatFirst()
+                        : new LeaseAdvice.BumpEpoch(last.holder(), last.epoch()));
     }
 
     /**

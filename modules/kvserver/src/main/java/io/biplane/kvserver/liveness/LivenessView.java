@@ -100,11 +100,15 @@ public record LivenessView(
         if (record.draining()) {
             return NodeState.DRAINING;
         }
+        return isSuspect(node, now) ? NodeState.SUSPECT : NodeState.LIVE;
+    }
+
+    /** Whether the node has come back less than {@link #SUSPECT_NANOS} ago. */
+    public boolean isSuspect(NodeId node, Timestamp now) {
         Timestamp since = liveSince.get(node);
-        boolean suspect = since != null
+        return since != null
                 && !since.isZero()
                 && since.plusNanos(SUSPECT_NANOS).isAfter(now);
-        return suspect ? NodeState.SUSPECT : NodeState.LIVE;
     }
 
     /**

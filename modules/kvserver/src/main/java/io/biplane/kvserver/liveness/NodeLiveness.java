@@ -256,6 +256,10 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
             own = own.withFound(found);
             adopt(List.of(found));
             sendHeartbeat();
+        } else if (reply instanceof BatchReply.Ambiguous) {
+            // What has landed may be an older one, which runs out sooner. Source: CockroachDB,
+            // isErrRetryLiveness.
+            sendHeartbeat();
         } else {
             failed();
         }

@@ -18,6 +18,7 @@ import io.biplane.kernel.host.Disk;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.clock.ClockDoor;
+import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.liveness.SupportView.Support;
 import io.biplane.kvserver.log.DiskFailure;
@@ -79,6 +80,12 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
     /** No promise is withdrawn before: a store that was down cannot know who beat meanwhile. */
     private final Timestamp graceUntil;
 
+    /**
+     * Nor before this monotonic instant, by which the others have connected to a store that was
+     * started again.
+     */
+    private final long reachedByNanos;
+
     /** The process before has asked for support until then: this one waits until that is over. */
     private final Timestamp askedBefore;
 
@@ -113,7 +120,10 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
         this.timers = timers;
         this.door = new ClockDoor(setup.clock(), setup.services()::emit, SERVICE);
         this.graceUntil = setup.clock().peek().plusNanos(setup.timings().supportNanos());
-        this.core = SupportRecord.read(setup.services().disk().records()).restarted();
+        SupportCore before = SupportRecord.read(setup.services().disk().records());
+        this.reachedByNanos = setup.services().monotonicNanos()
+                + (before.equals(SupportCore.INITIAL) ? 0 : setup.reconnectNanos());
+        this.core = before.restarted();
         this.askedBefore = core.askedUntil();
         show(core.view().given());
         save();
@@ -253,12 +263,22 @@ public final class StoreLiveness extends AbstractBehavior<StoreLiveness.Command>
 
     private Behavior<Command> onCheck() {
         SupportCore next = core.withdrawn(setup.clock().peek());
+        List<NodeId> lapsed = new ArrayList<>();
+        next.view().given().forEach((peer, support) -> {
+            if (!support.equals(core.view().given().get(peer))) {
+                lapsed.add(peer);
+            }
+        });
+        long leftNanos = reachedByNanos - setup.services().monotonicNanos();
+        if (leftNanos > 0 && !lapsed.isEmpty()) {
+            lapsed.forEach(
+                    peer -> setup.services().emit(new KvServerChange.SupportKept(peer, leftNanos)));
+            timers.startSingleTimer(Check.INSTANCE, Check.INSTANCE, Duration.ofNanos(leftNanos));
+            return this;
+        }
         if (!next.equals(core)) {
-            next.view().given().forEach((peer, support) -> {
-                if (!support.equals(core.view().given().get(peer))) {
-                    setup.services().measured(new LeaseMeasurement.SupportWithdrawn(peer));
-                }
-            });
+            lapsed.forEach(
+                    peer -> setup.services().measured(new LeaseMeasurement.SupportWithdrawn(peer)));
             core = next;
             save();
         }

@@ -26,6 +26,15 @@ public record StoreLivenessSetup(
         return node.config().liveness();
     }
 
+    /**
+     * A ping and its timeout, then a dial and a heartbeat, which may take as long together: 13 s.
+     * Source: CockroachDB {@code StoreLivenessWithdrawalGracePeriod}.
+     */
+    long reconnectNanos() {
+        KvConfig.RoutingTimings routing = node.config().routing();
+        return routing.probeNanos() + 2 * routing.sendTimeoutNanos();
+    }
+
     HybridClock clock() {
         return node.clock();
     }

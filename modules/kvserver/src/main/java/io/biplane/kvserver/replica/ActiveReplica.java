@@ -491,7 +491,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         if (core().isQuiesced() && needsToWake()) {
             lookAgain();
         } else if (isLeaderUseless()) {
-            core().campaign(context.nowNanos());
+            leaseMoves.unseat();
         }
     }
 }

@@ -146,6 +146,18 @@ final class LeaseMoves {
         }
     }
 
+    /**
+     * Stands against a leader whose node is not live, once the lease is over for good: a record
+     * that has only lapsed may be renewed, and leader and holder would be two. Source: CockroachDB,
+     * which campaigns where it turns a request for the lease away, behind the raised epoch.
+     */
+    void unseat() {
+        if (leasing.status() == LeaseStatus.EXPIRED) {
+            leasing.beforeTakeOver()
+                    .ifPresentOrElse(this::pursue, () -> group.core().campaign(context.nowNanos()));
+        }
+    }
+
     private boolean mayAsk() {
         long nowNanos = context.nowNanos();
         if (nowNanos < askAgainAtNanos) {

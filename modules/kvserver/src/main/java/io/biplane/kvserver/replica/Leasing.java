@@ -150,6 +150,12 @@ final class Leasing {
         return LeaseCore.advise(effective(view), view);
     }
 
+    /** As {@link LeaseCore#beforeTakeOver}, of a lease that has run out. */
+    Optional<LeaseAdvice> beforeTakeOver() {
+        LeaseContext view = view();
+        return LeaseCore.beforeTakeOver(effective(view), view);
+    }
+
     /** The holder proposes a lease for itself, which may be of another kind than the one it has. */
     void proposes(Lease next) {
         if (successor.isEmpty()

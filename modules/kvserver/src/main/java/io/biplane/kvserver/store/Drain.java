@@ -144,6 +144,10 @@ final class Drain implements StoreQueue {
         return Optional.of(candidates.get((int) (turn % candidates.size())));
     }
 
+    /**
+     * A node that has just come back may go again, and is taken only for want of another. Source:
+     * CockroachDB's allocator, {@code ValidLeaseTargets}, which then waits.
+     */
     private List<NodeId> candidates(
             Optional<RangeDescriptor> descriptor, LivenessView liveness, Timestamp now) {
         List<NodeId> candidates = new ArrayList<>();
@@ -158,6 +162,9 @@ final class Drain implements StoreQueue {
                 }
             }
         }
-        return candidates;
+        List<NodeId> trusted = candidates.stream()
+                .filter(node -> !liveness.isSuspect(node, now))
+                .toList();
+        return trusted.isEmpty() ? candidates : trusted;
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kvserver.liveness.LivenessRecord;
 import io.biplane.kvserver.liveness.LivenessView;
+import io.biplane.kvserver.liveness.Membership;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.SupportView;
 
@@ -20,6 +21,7 @@ final class PeerMarks {
 
     private final TreeMap<NodeId, Mark> liveness = new TreeMap<>();
     private final TreeMap<NodeId, Timestamp> expirations = new TreeMap<>();
+    private final TreeSet<NodeId> leaving = new TreeSet<>();
     private final Epochs given = new Epochs();
     private final Epochs received = new Epochs();
 
@@ -33,6 +35,16 @@ final class PeerMarks {
             }
         }
         return news;
+    }
+
+    /** Whether a node is being decommissioned that was not seen to be before. */
+    boolean isLeavingNews(LivenessView view) {
+        boolean isNews = false;
+        for (LivenessRecord record : view.records().values()) {
+            isNews |=
+                    record.membership() == Membership.DECOMMISSIONING && leaving.add(record.node());
+        }
+        return isNews;
     }
 
     /**

@@ -37,6 +37,9 @@ final class ReplicateQueue implements StoreQueue {
      */
     private static final long TURN_NANOS = 60_000_000_000L;
 
+    /** A node that begins to leave is seen to within so long. Our choice (docs/decisions/0388). */
+    private static final long NOTICE_NANOS = 1_000_000_000L;
+
     private final StoreSetup setup;
     private final Replicas replicas;
     /** Ranges whose change came to nothing, and when they are tried again. */
@@ -92,6 +95,11 @@ final class ReplicateQueue implements StoreQueue {
             underWay = Optional.empty();
             dueNanos = nowNanos;
         }
+    }
+
+    /** Looks soon. Source: CockroachDB {@code makeOnNodeDecommissioningCallback}, at once. */
+    void onNodeLeaves(long nowNanos) {
+        dueNanos = Math.min(dueNanos, nowNanos + NOTICE_NANOS);
     }
 
     /**

@@ -126,6 +126,12 @@ public final class Store extends AbstractBehavior<Store.Command> {
         INSTANCE
     }
 
+    /** A node has begun to leave the cluster. */
+    @TraceName("store.node-leaves")
+    private enum NodeLeaves implements Command {
+        INSTANCE
+    }
+
     private final StoreSetup setup;
     private final TimerScheduler<Command> timers;
     private final Replicas replicas;
@@ -230,6 +236,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
             if (!news.isEmpty()) {
                 self.tell(new PeersChanged(news, new TreeSet<>()));
             }
+            if (seen.isLeavingNews(view)) {
+                self.tell(NodeLeaves.INSTANCE);
+            }
         });
         setup.views().support().onChange(view -> {
             TreeSet<NodeId> given = seen.newsOfGiven(view);
@@ -258,6 +267,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 .onMessageEquals(Alarm.INSTANCE, this::onAlarm)
                 .onMessage(PeersChanged.class, this::onPeersChanged)
                 .onMessageEquals(LeaseKindsChanged.INSTANCE, this::onLeaseKindsChanged)
+                .onMessageEquals(NodeLeaves.INSTANCE, this::onNodeLeaves)
                 .onMessage(Bootstrapped.class, this::onBootstrapped)
                 .onMessage(RecordAnswered.class, this::onRecordAnswered)
                 .onMessage(TransferAllLeases.class, this::onTransferAllLeases)
@@ -415,6 +425,12 @@ public final class Store extends AbstractBehavior<Store.Command> {
 
     private Behavior<Command> onLeaseKindsChanged() {
         replicas.all().forEach(hosted -> hosted.ref().tell(Replica.LookAgain.INSTANCE));
+        return this;
+    }
+
+    private Behavior<Command> onNodeLeaves() {
+        replicateQueue.onNodeLeaves(now());
+        setAlarm();
         return this;
     }
 

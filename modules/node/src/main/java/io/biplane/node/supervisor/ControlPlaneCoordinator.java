@@ -225,6 +225,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             askAll(question, new PeerRequest.Bump(raise.to()));
         } else if (request instanceof CoordinatorPort.ValidateStorageVersion validate) {
             askAll(question, new PeerRequest.Validate(validate.to()));
+        } else if (request instanceof CoordinatorPort.ReachServers reach) {
+            ask(
+                    question,
+                    reach.nodes(),
+                    new PeerRequest.IsUp(question.tenant()),
+                    VERSION_LIMIT,
+                    (missing, down) -> answer(question, refusal(missing, new TreeMap<>())));
         } else if (request instanceof CoordinatorPort.AwaitStopped) {
             long untilNanos = setup.services().monotonicNanos() + STOP_LIMIT_NANOS;
             awaitStopped(new Again(question, STOP_BACKOFF_FIRST_NANOS, untilNanos));

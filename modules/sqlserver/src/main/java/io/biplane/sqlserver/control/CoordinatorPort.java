@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.exec.Promise;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -49,6 +50,12 @@ public interface CoordinatorPort {
 
     /** Asks whether every node knows the version, and changes nothing. */
     record ValidateStorageVersion(ClusterVersion to) implements Request {}
+
+    /**
+     * Asks whether the nodes of a virtual cluster's SQL servers answer, and changes nothing.
+     * Source: CockroachDB {@code TenantCluster.ForEveryNodeOrServer}.
+     */
+    record ReachServers(List<NodeId> nodes) implements Request {}
 
     /** Wait until no live node has a SQL server of the virtual cluster. */
     record AwaitStopped(TenantId tenant) implements Request {}

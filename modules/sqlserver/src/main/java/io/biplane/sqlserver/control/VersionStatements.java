@@ -157,14 +157,21 @@ public final class VersionStatements {
         return versions;
     }
 
-    /** All SQL servers of the virtual cluster must know the version, then the row is written. */
+    /**
+     * All SQL servers of the virtual cluster must know the version and be reached, then the row is
+     * written.
+     */
     private static Promise<ControlReply> raiseTenant(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
         return Transactions.run(context.kv(), transaction -> instances(context, transaction))
                 .flatMap(binaries -> {
                     refuse(VersionRules.refusalByInstances(binaries, to));
-                    return fence(context, from, to).flatMap(fenced -> write(context, from, to));
+                    return context.coordinator()
+                            .ask(new CoordinatorPort.ReachServers(List.copyOf(binaries.keySet())));
                 })
+                .map(Transactions::done)
+                .flatMap(reached -> fence(context, from, to))
+                .flatMap(fenced -> write(context, from, to))
                 .flatMap(done ->
                         Transactions.published(context, CoordinatorPort.RefreshOwn.INSTANCE));
     }

@@ -54,8 +54,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     /** How soon a failed read of own rows is tried again. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     /**
-     * Source: CockroachDB renews a SQL instance's session every 5 s; a third of its life of 40 s
-     * loses nothing here.
+     * Source: CockroachDB renews a SQL instance's session every 5 s; here it is a third of its life
+     * of 40 s, for fewer events (docs/fidelity.md).
      */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(13);
     /** Source: docs/reference/operations.md §4, VC auto-finalize. */

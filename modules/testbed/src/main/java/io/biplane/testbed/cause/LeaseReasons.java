@@ -61,8 +61,32 @@ final class LeaseReasons {
         if (unwritten.isPresent() && chain.stream().noneMatch(cause -> cause.kind() == Kind.STEP)) {
             chain.addAll(lost(unserved.get(0)));
         }
+        supportKept(gap).ifPresent(chain::add);
         chain.add(takenOver(gap));
         return chain;
+    }
+
+    /**
+     * The last voter that was bound to the holder for having just started, if it was waited for.
+     */
+    private Optional<Cause> supportKept(LeaseGap gap) {
+        if (!gap.kind().equals("leader")) {
+            return Optional.empty();
+        }
+        String holder = gap.holder();
+        return troubles.votersBeside(holder, gap.range(), gap.fromNanos()).stream()
+                .flatMap(voter -> troubles
+                        .facts()
+                        .supportKeptUntil(voter, holder, gap.untilNanos())
+                        .filter(until -> until - gap.fromNanos() >= Reasons.TOLD_NANOS_MIN)
+                        .filter(until -> until <= gap.untilNanos() || gap.next().isEmpty())
+                        .map(until -> new Cause(
+                                Kind.LEADERSHIP,
+                                Math.min(until, gap.untilNanos()),
+                                voter + " had just been started, and withdrew no support of "
+                                        + holder + " before " + Troubles.seconds(until)))
+                        .stream())
+                .max(Comparator.comparingLong(Cause::atNanos));
     }
 
     /** The longest stretch of a gap in which too few of the range's voters had a process. */

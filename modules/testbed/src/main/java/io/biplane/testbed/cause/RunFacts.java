@@ -75,6 +75,8 @@ public final class RunFacts {
             told.add(new Told(atNanos, host, lease));
         } else if (change instanceof KvServerChange.EpochBumped bumped) {
             told.add(new Told(atNanos, host, bumped));
+        } else if (change instanceof KvServerChange.SupportKept kept) {
+            told.add(new Told(atNanos, host, kept));
         } else if (change instanceof TestbedChange.BackendMarked marked) {
             marks.add(new Marked(
                     atNanos,
@@ -293,6 +295,20 @@ public final class RunFacts {
                 "had marked every node of " + address + " as down",
                 from,
                 until);
+    }
+
+    /** Until when a host said last, by an instant, that it keeps up its support of a peer. */
+    Optional<Long> supportKeptUntil(String host, String peer, long byNanos) {
+        Optional<Long> until = Optional.empty();
+        for (Told each : told) {
+            if (each.change() instanceof KvServerChange.SupportKept kept
+                    && each.host().equals(host)
+                    && each.atNanos() <= byNanos
+                    && SimClusters.beside(host, kept.peer()).equals(peer)) {
+                until = Optional.of(each.atNanos() + kept.leftNanos());
+            }
+        }
+        return until;
     }
 
     /** When, within a stretch, such a change was told last, and by which host. */

@@ -321,8 +321,8 @@ public final class Loads {
     }
 
     /**
-     * When the last client of a load first had a session, since the run's zero; empty when some never had
-     * one.
+     * When the last client of a load first had a session, since the run's zero; empty when some
+     * never had one.
      */
     public OptionalLong connectedAtNanos(String load) {
         return recorder.connectedAtNanos(loads.get(load).config());

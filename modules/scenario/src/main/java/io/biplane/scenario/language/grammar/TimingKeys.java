@@ -66,7 +66,7 @@ public final class TimingKeys {
             "raft_log_truncation_threshold",
             Sizes.SIZE,
             "16MiB",
-            "COCKROACH_RAFT_LOG_TRUNCATION_THRESHOLD. A Raft log is cut when it is longer; who was "
+            "COCKROACH_RAFT_LOG_TRUNCATION_THRESHOLD. A Raft log is cut when it is longer, or every 2,000 entries; who was "
                     + "away needs a snapshot then.");
 
     /**
