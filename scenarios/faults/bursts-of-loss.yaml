@@ -26,3 +26,5 @@ expect:
   overall: { kv.errors: 0 }
   # The last burst may cost the lease, which is taken over within 7.1 s.
   within 8s of bursts: { kv.max: < 500ms }
+  as_written:
+    overall: { kv.max: "> 200ms" }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: a node leaves the cluster for good
 description: >-
-  Each range gets a copy on another node before it gives up the one on n4; clients notice nothing. Leaseholders look after their ranges once a
-  minute by default, here once a second.
+  Each range gets a copy on another node before it gives up the one on n4; clients notice nothing. Leaseholders look after their ranges when they
+  hear of it, and then once a minute by default, here once a second.
 
 clusters:
   east:

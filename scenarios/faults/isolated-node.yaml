@@ -22,5 +22,8 @@ horizon: 18s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
+  sometimes: [lease_acquired]
   during alone: { kv.unavailable: < 8s }
   within 2s of alone: { kv.errors: 0, kv.max: < 1s }
+  as_written:
+    overall: { kv.unavailable: at least 2s }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: processes are killed again and again
 description: >-
-  Some node dies every one to two seconds and starts again. Of three copies two are needed, so the budget has each kill wait until all nodes
-  are up; at 10s the quiet begins, by the end of which everything has to be as if nothing had happened.
+  Some node dies every one to two seconds and starts again. Of three copies two are needed, so the budget has a kill wait until all nodes
+  are up, unless it hits the one that is starting; at 10s the quiet begins, by the end of which everything has to be as if nothing had happened.
 
 clusters:
   east:

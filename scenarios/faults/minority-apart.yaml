@@ -27,3 +27,6 @@ expect:
   # A leader lease is taken over within 6.7 s; connections to the two are given up after 6 to 7 s.
   during apart: { kv.unavailable: < 8s }
   overall: { kv.errors: 0 }
+  as_written:
+    # Clients of the two wait for the whole of the cut.
+    overall: { kv.max: at least 11s }

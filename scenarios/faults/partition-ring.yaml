@@ -29,8 +29,10 @@ horizon: 18s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
+  sometimes: [proxied]
   # Who asks across a cut link waits until that connection is given up, and then goes by way of a neighbour of the leaseholder.
   overall: { kv.errors: 0, kv.max: < 8s }
   as_written:
     # With the leases where they are put: see above.
     during ring: { kv.unavailable: < 1s, leader_changed: < 10 }
+    overall: { kv.max: at least 2s }

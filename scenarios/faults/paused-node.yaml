@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: a leaseholder stands still and comes back
 description: >-
-  Its process is stopped for eight seconds, as when its virtual machine is moved. Others take its lease over meanwhile. When it goes on, its
+  Its process is stopped for nine seconds, as when its virtual machine is moved. Others take its lease over meanwhile. When it goes on, its
   clock tells it that its lease is over: it must not answer from what it has.
 
 clusters:

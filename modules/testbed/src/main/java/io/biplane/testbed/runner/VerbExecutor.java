@@ -250,7 +250,12 @@ final class VerbExecutor {
         Predicate<SimNode> isSpared = node -> verb.sides().size() == 1
                 && guard.objection(step, List.of(List.of(node.name())), progress.atNanos())
                         .isPresent();
-        return targets.resolve(step.id(), verb.sides(), isTouched.and(isSpared.negate()))
+        Predicate<SimNode> isFree = isTouched.and(isSpared.negate());
+        // Nor has it anything against one that is still starting, which is soon spared no more.
+        List<SimNode> free = world.clusters().nodes().stream().filter(isFree).toList();
+        boolean isOnlyStarting = !free.isEmpty()
+                && free.stream().allMatch(node -> node.isRunning() && !node.isReady());
+        return targets.resolve(step.id(), verb.sides(), isOnlyStarting ? isTouched : isFree)
                 .or(() -> targets.resolve(step.id(), verb.sides(), isTouched));
     }
 
