@@ -76,9 +76,9 @@ class ReplicaBreakersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "probe.threshold,                  10s,    15, 27",
+        "probe.threshold,                  10s,    15, 25",
         "probe.interval,                   10s,    13, 23",
-        "probe.timeout,                    9s,     12, 24",
+        "probe.timeout,                    9s,     12, 22",
         "cancellation.enabled,             false,  -1, -1",
         "cancellation.write_grace_period,  0s,      6,  6",
     })

@@ -251,7 +251,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
             return this;
         }
         boolean hasWaited = beginAfterNanos != Long.MIN_VALUE;
-        if (hasWaited && judge()) {
+        if (hasWaited && judge(standing())) {
             return this;
         }
         if (persistIntervalNanos > 0) {
@@ -318,9 +318,12 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     // ---- the peers' clocks
 
     private Behavior<Command> onPingTimer() {
-        if (!hasJumped() && !look()) {
+        if (!hasJumped()) {
+            boolean isTakenUp = look();
             endHungConnections();
-            pingAll();
+            if (!isTakenUp) {
+                pingAll();
+            }
         }
         return this;
     }
@@ -395,17 +398,18 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
 
     private Behavior<Command> onConfirm() {
         timers.cancel(Timer.CONFIRM);
-        judge();
+        judge(remote.confirmed(setup.clock().wallNanos(), setup.services().monotonicNanos()));
         return this;
     }
 
     /**
-     * Whether nothing else is to be done now. A clock that seems off is held against new answers
-     * first: all clocks may have been set alike, as for a leap second.
+     * Whether the process ends, or pings are on their way. A clock that seems off is held against
+     * new answers first: all clocks may have been set alike, as for a leap second.
      */
     private boolean look() {
-        if (isUnreliable || !standing().isUnreliable()) {
-            return judge();
+        Standing standing = standing();
+        if (isUnreliable || !standing.isUnreliable()) {
+            return judge(standing);
         }
         if (!timers.isTimerActive(Timer.CONFIRM)) {
             pingAll();
@@ -422,8 +426,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     }
 
     /** Whether the process has to end; tells so. */
-    private boolean judge() {
-        Standing standing = standing();
+    private boolean judge(Standing standing) {
         boolean wasUnreliable = isUnreliable;
         isUnreliable = standing.isUnreliable();
         if (!isUnreliable) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a node has measured of its peers' clocks. Pure: times come in as arguments. Its state is one
@@ -44,6 +45,27 @@ final class RemoteClocks {
 
         /** Monotonic instants at which the pings behind the last answered one went out. */
         private final ArrayDeque<Long> unanswered = new ArrayDeque<>();
+
+        boolean hasAnswered() {
+            return unanswered.isEmpty();
+        }
+
+        /** The oldest of the least uncertain; the window is not empty. */
+        Measured best() {
+            Measured best = window.peekFirst();
+            for (Measured measured : window) {
+                best = measured.uncertaintyNanos() < best.uncertaintyNanos() ? measured : best;
+            }
+            return best;
+        }
+
+        /** Whether its newest answer contradicts the best. */
+        boolean hasMoved() {
+            Measured best = best();
+            Measured newest = window.peekLast();
+            return Math.abs(newest.anchorNanos() - best.anchorNanos())
+                    > newest.uncertaintyNanos() + best.uncertaintyNanos();
+        }
     }
 
     /**
@@ -148,43 +170,61 @@ final class RemoteClocks {
 
     /** Where a peer's clock is; empty when it was not measured or does not answer. */
     Optional<Offset> offset(NodeId of, long wallNanos, long nowNanos) {
-        Peer peer = peers.get(of);
-        if (peer == null || peer.window.isEmpty() || nowNanos - peer.heardAtNanos >= silenceNanos) {
-            return Optional.empty();
-        }
-        Measured best = peer.window.peekFirst();
-        for (Measured measured : peer.window) {
-            best = measured.uncertaintyNanos() < best.uncertaintyNanos() ? measured : best;
-        }
-        Offset offset = best.from(wallNanos - nowNanos);
-        // Both clocks may have been set alike, and then older answers tell nothing.
-        Measured newest = peer.window.peekLast();
-        Offset now = newest.from(wallNanos - nowNanos);
-        boolean hasMoved = Math.abs(newest.anchorNanos() - best.anchorNanos())
-                > newest.uncertaintyNanos() + best.uncertaintyNanos();
-        return Optional.of(hasMoved && !isWithin(offset) && isWithin(now) ? now : offset);
+        return Optional.ofNullable(peers.get(of))
+                .filter(peer -> isMeasured(peer, nowNanos))
+                .map(peer -> peer.best().from(wallNanos - nowNanos));
     }
 
-    private boolean isWithin(Offset offset) {
-        return Math.abs(offset.nanos()) - offset.uncertaintyNanos() <= toleratedNanos;
+    private boolean isMeasured(Peer peer, long nowNanos) {
+        return !peer.window.isEmpty() && nowNanos - peer.heardAtNanos < silenceNanos;
     }
 
     /** Whether all peers have answered their last ping. */
     boolean isAnswered() {
-        return peers.values().stream().allMatch(peer -> peer.unanswered.isEmpty());
+        return peers.values().stream().allMatch(Peer::hasAnswered);
     }
 
     /** How this node's clock stands among those of its peers. */
     Standing standing(long wallNanos, long nowNanos) {
-        int within = 0;
-        int measured = 0;
-        for (NodeId peer : peers.keySet()) {
-            Optional<Offset> offset = offset(peer, wallNanos, nowNanos);
-            if (offset.isPresent()) {
-                measured++;
-                within += isWithin(offset.get()) ? 1 : 0;
+        return among(measured(nowNanos), wallNanos - nowNanos);
+    }
+
+    /**
+     * The same among those that have answered their last ping, if they are a majority with this
+     * node: the clocks of the others may have been set as well.
+     */
+    Standing confirmed(long wallNanos, long nowNanos) {
+        List<Peer> all = measured(nowNanos);
+        List<Peer> answered = all.stream().filter(Peer::hasAnswered).toList();
+        return among(2 * answered.size() >= all.size() ? answered : all, wallNanos - nowNanos);
+    }
+
+    private List<Peer> measured(long nowNanos) {
+        return peers.values().stream()
+                .filter(peer -> isMeasured(peer, nowNanos))
+                .toList();
+    }
+
+    /**
+     * Forgets what was measured of a peer before its clock was set, if it agrees with this one's
+     * only now, or if most peers have left that. One that leaves alone is left to notice it.
+     */
+    private Standing among(List<Peer> some, long ownAnchorNanos) {
+        Predicate<Measured> isWithin = measured ->
+                Math.abs(measured.anchorNanos() - ownAnchorNanos) - measured.uncertaintyNanos()
+                        <= toleratedNanos;
+        List<Peer> moved = some.stream().filter(Peer::hasMoved).toList();
+        long away = moved.stream()
+                .filter(peer -> !isWithin.test(peer.window.peekLast()))
+                .count();
+        boolean haveMostLeft = away > 1 && 2 * away > some.size();
+        for (Peer peer : moved) {
+            Measured newest = peer.window.peekLast();
+            if (haveMostLeft || isWithin.test(newest) && !isWithin.test(peer.best())) {
+                peer.window.removeIf(older -> older != newest);
             }
         }
-        return new Standing(within, measured);
+        return new Standing(
+                (int) some.stream().map(Peer::best).filter(isWithin).count(), some.size());
     }
 }

@@ -24,6 +24,12 @@ final class Drain implements StoreQueue {
     /** A pass orders again so often what has not moved. Our choice: a Raft tick. */
     private static final long PUSH_NANOS = 500_000_000L;
 
+    /**
+     * A node that has just come back may go again: it is asked when each other has been so often.
+     * Source: CockroachDB's allocator, {@code ValidLeaseTargets}, which never asks it.
+     */
+    private static final int TRIES_EACH = 2;
+
     /** One pass under way: who is to hear how it ended, and when at the latest. */
     private record Pass(ActorRef<Store.DrainProgress> replyTo, long untilNanos) {}
 
@@ -140,14 +146,14 @@ final class Drain implements StoreQueue {
             return Optional.empty();
         }
         int attempt = attempts.merge(range, 1, Integer::sum) - 1;
+        List<NodeId> trusted = candidates.stream()
+                .filter(node -> !liveness.isSuspect(node, now))
+                .toList();
+        List<NodeId> inTurn = attempt < TRIES_EACH * trusted.size() ? trusted : candidates;
         long turn = range.value() + attempt;
-        return Optional.of(candidates.get((int) (turn % candidates.size())));
+        return Optional.of(inTurn.get((int) (turn % inTurn.size())));
     }
 
-    /**
-     * A node that has just come back may go again, and is taken only for want of another. Source:
-     * CockroachDB's allocator, {@code ValidLeaseTargets}, which then waits.
-     */
     private List<NodeId> candidates(
             Optional<RangeDescriptor> descriptor, LivenessView liveness, Timestamp now) {
         List<NodeId> candidates = new ArrayList<>();
@@ -162,9 +168,6 @@ final class Drain implements StoreQueue {
                 }
             }
         }
-        List<NodeId> trusted = candidates.stream()
-                .filter(node -> !liveness.isSuspect(node, now))
-                .toList();
-        return trusted.isEmpty() ? candidates : trusted;
+        return candidates;
     }
 }
