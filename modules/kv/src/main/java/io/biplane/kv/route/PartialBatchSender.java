@@ -275,6 +275,13 @@ final class PartialBatchSender {
         refusal.descriptor().ifPresent(newer -> learnRange(partial, newer));
         Optional<NodeId> holder =
                 refusal.holder().filter(node -> !node.equals(asked)).filter(partial.range()::isOn);
+        if (partial.wasAskedToProxy(asked)
+                && needsProxy(partial)
+                && holder.stream().allMatch(partial::wasAsked)) {
+            // No news: the holder that is known stays, and another replica may reach it.
+            askNext(partial, nowNanos);
+            return;
+        }
         cache.learnLeaseholder(partial.range(), holder);
         boolean follow = holder.isPresent()
                 && !partial.wasAsked(holder.get())

@@ -234,7 +234,12 @@ final class NodeParts {
                 clock.nodes(),
                 boot.binary(),
                 new TenantServerSetup.Storage(
-                        this::client, kv.views().clock(), maxOffsetNanos(), ids, seat.lastTenant()),
+                        this::client,
+                        kv.views().clock(),
+                        maxOffsetNanos(),
+                        ids,
+                        seat.lastTenant(),
+                        this::isLive),
                 questions,
                 SqlCostModel.defaults(),
                 services);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Which SQL servers of a virtual cluster may be given work. Pure; times come in. Mutable: rows,
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 public final class FlowPeers {
     private final NodeId self;
     private final boolean isSystem;
+    private final Predicate<NodeId> isLive;
     private SortedMap<NodeId, InstanceRecord> instances = Collections.emptySortedMap();
     /** Nodes whose system server said that it drains. */
     private final TreeSet<NodeId> draining = new TreeSet<>();
@@ -26,8 +28,11 @@ public final class FlowPeers {
 
     /**
      * @param isSystem whether this is the system virtual cluster, whose servers are known by gossip
+     * @param isLive node liveness, which the system alone goes by. Source: CockroachDB
+     *     {@code distSQLNodeHealth}
      */
-    public FlowPeers(NodeId self, boolean isSystem) {
+    public FlowPeers(NodeId self, boolean isSystem, Predicate<NodeId> isLive) {
+        this.isLive = isLive;
         this.self = self;
         this.isSystem = isSystem;
     }
@@ -56,7 +61,7 @@ public final class FlowPeers {
             return false;
         }
         if (isSystem) {
-            return !draining.contains(node);
+            return !draining.contains(node) && isLive.test(node);
         }
         return Optional.ofNullable(instances.get(node))
                 .filter(instance -> instance.expiresAtNanos() > nowNanos)

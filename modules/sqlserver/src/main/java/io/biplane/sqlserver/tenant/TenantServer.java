@@ -122,7 +122,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         TenantSql sql = TenantSql.create(
                 new TenantIdentity(tenant.id().value(), tenant.name()), tenantPrefix, environment);
         this.registry = new FlowRegistry(
-                new FlowPeers(setup.node(), tenant.id().isSystem()),
+                new FlowPeers(
+                        setup.node(), tenant.id().isSystem(), setup.storage().isLive()),
                 new FlowPlans(tenantPrefix, setup.binary()),
                 sql.memory());
         this.flowServer = context.spawn(FlowServer.create(flowSetup(ports, environment)), "flows");

@@ -16,6 +16,7 @@ import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
 
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * What all tenant servers of a node are made from.
@@ -48,11 +49,13 @@ public record TenantServerSetup(
      * @param maxOffsetNanos greatest difference of two nodes' clocks
      * @param ids names transactions
      * @param lastTenant the highest virtual cluster whose keyspace ends at a range border
+     * @param isLive whether a node's liveness record, as known here, has not run out
      */
     public record Storage(
             BiFunction<TenantId, LiveSettings, Behavior<KvClient.Command>> client,
             HybridClock clock,
             long maxOffsetNanos,
             ProcessIds ids,
-            TenantId lastTenant) {}
+            TenantId lastTenant,
+            Predicate<NodeId> isLive) {}
 }
