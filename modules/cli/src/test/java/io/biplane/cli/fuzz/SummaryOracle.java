@@ -10,6 +10,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Measures;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.result.FaultWindow;
@@ -46,24 +47,28 @@ final class SummaryOracle {
 
     private static final Pattern LIMIT = Pattern.compile("within ([0-9.]+)([a-z]+) of");
 
+    private static final long SECOND = 1_000_000_000L;
+
     private static final SourcePosition NOWHERE = new SourcePosition("summary", 1, 1, "");
 
     private final VariantResult result;
     private final Account account;
     private final List<LoadSpec> loads;
+    private final boolean isWarmupWritten;
     private final long endNanos;
     private final List<String> disagreements = new ArrayList<>();
 
-    private SummaryOracle(VariantResult result, Account account, List<LoadSpec> loads) {
-        this.loads = loads;
+    private SummaryOracle(VariantResult result, Account account, Scenario scenario) {
+        this.loads = scenario.loads();
+        this.isWarmupWritten = scenario.times().warmupNanos().isPresent();
         this.result = result;
         this.account = account;
         this.endNanos = result.trace().endedAtNanos();
     }
 
     /** Where the summary says something else than the files; empty when they agree. */
-    static List<String> disagreements(VariantResult result, Account account, List<LoadSpec> loads) {
-        SummaryOracle oracle = new SummaryOracle(result, account, loads);
+    static List<String> disagreements(VariantResult result, Account account, Scenario scenario) {
+        SummaryOracle oracle = new SummaryOracle(result, account, scenario);
         oracle.totals("in all", result.traffic().operations(), 0, Long.MAX_VALUE);
         for (Phase phase : result.traffic().phases()) {
             oracle.totals(phase.name(), phase.operations(), phase.fromNanos(), phase.untilNanos());
@@ -333,12 +338,33 @@ final class SummaryOracle {
         Optional<FaultWindow> step =
                 steps.stream().filter(fault -> fault.step().equals(told.step())).findFirst();
         long[] window = window(told, step);
-        if (isWarmupCut) {
-            expect(what + " has some of the warm-up", told.fromNanos() < warmup(), false);
+        if (scope instanceof Scope.Before) {
+            warmUp(told, what, isWarmupCut);
         } else {
             expect(what + " from", window[0], told.fromNanos());
         }
         expect(what + " until", window[1], told.untilNanos());
+    }
+
+    /** The phase is of all loads; a bound leaves out the ramp of its own alone. */
+    private void warmUp(ThresholdResult told, String what, boolean isCut) {
+        long rampEnd = loads.stream()
+                .filter(load -> told.threshold().metric() instanceof Metric.OfLoad of
+                        && of.load().equals(load.name()))
+                .map(LoadSpec::arrivals)
+                .filter(arrivals ->
+                        arrivals.rampNanos() > 0 && arrivals.fromNanos() < told.untilNanos())
+                .mapToLong(arrivals -> arrivals.fromNanos() + arrivals.rampNanos())
+                .findFirst()
+                .orElse(0);
+        long own = isWarmupWritten
+                ? 0
+                : Math.min(-Math.floorDiv(-rampEnd, SECOND) * SECOND, told.untilNanos());
+        boolean isShared = isWarmupWritten
+                || loads.size() == 1 && (rampEnd > 0 || loads.get(0).arrivals().rampNanos() == 0);
+        long least = Math.max(own, isShared ? warmup() : 0);
+        expect(what + " has some of the warm-up", told.fromNanos() < least, false);
+        expect(what + " begins late", !isCut && told.fromNanos() > Math.max(own, warmup()), false);
     }
 
     /** The steps that fired of those a scope is about: by id, else by verb. */

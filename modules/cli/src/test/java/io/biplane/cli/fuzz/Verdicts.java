@@ -66,8 +66,7 @@ final class Verdicts {
             variant.findings().thresholds().forEach(judged);
             complaints.addAll(missing(own, OF_A_VARIANT));
             if (complaints.isEmpty()) {
-                complaints.addAll(
-                        SummaryOracle.disagreements(variant, Account.in(own), scenario.loads()));
+                complaints.addAll(SummaryOracle.disagreements(variant, Account.in(own), scenario));
                 complaints.addAll(unexplained(variant));
             }
         }
