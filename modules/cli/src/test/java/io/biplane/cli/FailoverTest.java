@@ -97,10 +97,18 @@ final class FailoverTest {
         assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "85"))
                 .isZero();
         assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
+    }
+
+    /** With this seed a range needed a second election before docs/decisions/0387. */
+    @Test
+    void a_zone_is_lost_with_one_election() {
+        Session session = new Session();
         assertThat(session.run(
                         "failover", "--failures", "1", "--only", "zone_loss", "--seed", "119"))
                 .isZero();
-        assertThat(session.out()).contains("zone loss: Some ranges needed a second election");
+        assertThat(session.out())
+                .contains("lease taken elsewhere")
+                .doesNotContain("second election");
     }
 
     /** With this seed the node has no expiration lease. */
