@@ -348,13 +348,17 @@ public final class ThresholdEvaluator {
                 : "; " + unmeasured + " of " + fired + " firings left no time to measure";
     }
 
+    /** Whether a load lives where a bound's {@code for} says, or that says nothing. */
+    static boolean covers(Threshold threshold, Samples load, List<ClusterSpec> clusters) {
+        return threshold.scope().virtualCluster().stream()
+                .allMatch(place -> ClusterSpec.isServedBy(clusters, load.virtualCluster(), place));
+    }
+
     private Optional<Samples> samplesOf(
             Metric.OfLoad metric, Threshold threshold, Samples.Window window) {
         return loads.stream()
                 .filter(samples -> samples.load().equals(metric.load()))
-                .filter(samples -> threshold.scope().virtualCluster().stream()
-                        .allMatch(place -> ClusterSpec.isServedBy(
-                                scenario.clusters(), samples.virtualCluster(), place)))
+                .filter(samples -> covers(threshold, samples, scenario.clusters()))
                 .findFirst()
                 .map(samples -> metric.unit() == Metric.Unit.DURATION
                         ? samples.withWaitsFrom(window.fromNanos())

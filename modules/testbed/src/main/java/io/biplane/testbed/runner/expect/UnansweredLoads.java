@@ -77,9 +77,7 @@ public final class UnansweredLoads {
     private static List<ThresholdResult> about(
             Samples load, List<ClusterSpec> clusters, List<ThresholdResult> thresholds) {
         return thresholds.stream()
-                .filter(result -> result.threshold().scope().virtualCluster().stream()
-                        .allMatch(place ->
-                                ClusterSpec.isServedBy(clusters, load.virtualCluster(), place)))
+                .filter(result -> ThresholdEvaluator.covers(result.threshold(), load, clusters))
                 .toList();
     }
 
