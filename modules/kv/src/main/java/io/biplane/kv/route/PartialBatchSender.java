@@ -54,13 +54,13 @@ final class PartialBatchSender {
      */
     private static final int SEARCH_AFTER_ROUNDS = 3;
 
+    private static final int SEARCHED_NODES = 5;
+
     /**
      * For so many rounds, a second and a half, replicas that name each other are waited for; then
      * the others are asked, as who is cut off with a former holder names that for ever. Our choice.
      */
     private static final int PATIENT_ROUNDS = 5;
-
-    private static final int SEARCHED_NODES = 5;
 
     private final RangeId metaRange;
     private final KvConfig.RoutingTimings timings;

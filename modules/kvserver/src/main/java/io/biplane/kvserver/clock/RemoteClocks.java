@@ -86,7 +86,11 @@ final class RemoteClocks {
      *
      * @param nanos positive when it is ahead of this machine's
      */
-    record Offset(long nanos, long uncertaintyNanos) {}
+    record Offset(long nanos, long uncertaintyNanos) {
+        boolean mayBeWithin(long limitNanos) {
+            return Math.abs(nanos) - uncertaintyNanos <= limitNanos;
+        }
+    }
 
     /**
      * How this node's clock stands.
@@ -210,9 +214,8 @@ final class RemoteClocks {
      * only now, or if most peers have left that. One that leaves alone is left to notice it.
      */
     private Standing among(List<Peer> some, long ownAnchorNanos) {
-        Predicate<Measured> isWithin = measured ->
-                Math.abs(measured.anchorNanos() - ownAnchorNanos) - measured.uncertaintyNanos()
-                        <= toleratedNanos;
+        Predicate<Measured> isWithin =
+                measured -> measured.from(ownAnchorNanos).mayBeWithin(toleratedNanos);
         List<Peer> moved = some.stream().filter(Peer::hasMoved).toList();
         long away = moved.stream()
                 .filter(peer -> !isWithin.test(peer.window.peekLast()))

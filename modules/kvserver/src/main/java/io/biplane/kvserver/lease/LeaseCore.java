@@ -191,16 +191,21 @@ public final class LeaseCore {
      */
     public static Optional<LeaseAdvice> beforeTakeOver(
             Optional<Lease> lease, LeaseContext context) {
+        if (lease.isEmpty() || lease.get().kind() != LeaseKind.EPOCH) {
+            return Optional.empty();
+        }
+        Lease last = lease.get();
         LivenessView liveness = context.liveness();
-        return lease.filter(last -> last.kind() == LeaseKind.EPOCH
-                        && last.epoch()
-                                == liveness.record(last.holder())
-                                        .map(LivenessRecord::epoch)
-                                        .orElse(0L))
-                .map(last -> last.holder().equals(context.self())
-                                || !liveness.isLive(context.self(), context.now())
-                        ? new LeaseAdvice.HeartbeatFirst()
-                        : new LeaseAdvice.BumpEpoch(last.holder(), last.epoch()));
+        long epoch = liveness.record(last.holder()).map(LivenessRecord::epoch).orElse(0L);
+        if (epoch != last.epoch()) {
+            return Optional.empty();
+        }
+        boolean mayRaise = !last.holder().equals(context.self())
+                && liveness.isLive(context.self(), context.now());
+        return Optional.of(
+                mayRaise
+                        ? new LeaseAdvice.BumpEpoch(last.holder(), epoch)
+                        : new LeaseAdvice.HeartbeatFirst());
     }
 
     /**

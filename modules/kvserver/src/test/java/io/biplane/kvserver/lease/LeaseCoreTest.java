@@ -261,4 +261,17 @@ class LeaseCoreTest {
                         serve -> assertThat(serve.renewal().map(Lease::kind))
                                 .contains(LeaseKind.EPOCH));
     }
+
+    @Test
+    void a_leader_that_is_not_live_raises_no_epoch() {
+        LivenessView view = liveness(ONE, 4, 3)
+                .with(new LivenessRecord(TWO, 9, at(5), false, Membership.ACTIVE, 1), at(0));
+        Optional<Lease> lapsed = Optional.of(lease(LeaseKind.EPOCH, 0, 4));
+        RaftStanding leads = raft(TWO, TWO, 5, 0);
+
+        assertThat(LeaseCore.advise(lapsed, context(TWO, LeaseKind.EPOCH, 4, view, leads)))
+                .isEqualTo(new LeaseAdvice.BumpEpoch(ONE, 4));
+        assertThat(LeaseCore.advise(lapsed, context(TWO, LeaseKind.EPOCH, 6, view, leads)))
+                .isEqualTo(new LeaseAdvice.HeartbeatFirst());
+    }
 }

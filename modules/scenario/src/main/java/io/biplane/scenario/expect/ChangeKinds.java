@@ -15,7 +15,8 @@ public final class ChangeKinds {
             descriptor_lease.awaited descriptor_lease.ended disk.ended_process
             drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun
             kv.cache_miss kv.proxy kv.redirect lb.backend lease.acquired lease.expired
-            lease.transferred liveness.epoch_bumped liveness.heartbeat_failed liveness.support_kept node.booted
+            lease.transferred liveness.epoch_bumped liveness.heartbeat_failed
+            liveness.support_kept node.booted
             node.disk_refused node.joined node.moved node.state plan.cold raft.leader
             raft.stepdown range.replicas range.snapshot range.snapshot_delivered
             range.snapshot_failed range.transfer_refused session.closed session.moved
