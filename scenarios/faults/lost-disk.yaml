@@ -27,7 +27,7 @@ horizon: 33s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   # The node that is just back withdraws no support for 13 s, that of the dead leader neither. Somebody asks for its vote within 4 s of
-  # that; then clients try again. Without the budget nobody could serve from 2s on.
+  # that; then clients try again. Without the budget nobody could serve for over 20 s.
   overall: { kv.unavailable: < 18s }
   before lost: { kv.unavailable: < 1s }
   as_written:

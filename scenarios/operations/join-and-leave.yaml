@@ -31,6 +31,6 @@ expect:
   sometimes: [node_joined, replicas_changed, snapshot_sent]
   during join: { duration: < 2s, kv.errors: 0 }
   during leave: { kv.errors: 0 }
-  # A node looks through its ranges at once and then each minute, and one whose lease keeps moving may be missed several times.
+  # A node looks through its ranges within a second and then each minute, and one whose lease keeps moving may be missed several times.
   as_written:
     during leave: { duration: < 150s }
