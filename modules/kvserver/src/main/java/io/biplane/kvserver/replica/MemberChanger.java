@@ -12,6 +12,7 @@ import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.ProposalResult;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -293,11 +294,16 @@ final class MemberChanger {
                 .isPresent();
     }
 
-    /** A member that will be a voter gets the lease; asked again at each look. */
+    /**
+     * A member that will be a voter gets the lease, if it can the one that takes this one's place;
+     * asked again at each look. Source: CockroachDB {@code maybeTransferLeaseDuringLeaveJoint}.
+     */
     private void makeWay(RangeDescriptor next) {
+        RangeDescriptor now = group.state().orElseThrow().descriptor();
         host.handOverLease(next.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER)
                 .map(ReplicaDescriptor::node)
+                .sorted(Comparator.comparing(node -> isVoter(now, node)))
                 .toList());
     }
 

@@ -8,7 +8,7 @@ import io.biplane.settings.kv.Nanos;
 /**
  * How snapshots travel.
  *
- * @param bytesPerSecond rate at which a node sends, all transfers together
+ * @param bytesPerSecond rate of each transfer
  * @param partBytes size of a part; 256 KiB (CockroachDB {@code kv.snapshot_sender.batch_size})
  * @param windowBytes sent and not acknowledged at most; our choice: 4 MiB, the rate times the
  *     longest round trip a network in use has

@@ -116,8 +116,8 @@ final class SnapshotReceiver {
     }
 
     /**
-     * A node sends one at a time: it has given up what it offered before, whether its word came
-     * through or not.
+     * A node sends one at a time to each other: it has given up what it offered before, whether its
+     * word came through or not.
      */
     private void forgetOthersOf(TransferId id) {
         line.keySet().removeIf(other -> other.from().equals(id.from()) && !other.equals(id));

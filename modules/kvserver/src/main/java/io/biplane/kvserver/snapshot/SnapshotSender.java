@@ -15,37 +15,52 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * The sending half: orders wait in line, one is under way. No clock, no actor: whoever calls passes
- * the time in, then takes the outputs and the next deadline. An owner object; its fields are the
- * line, the transfer under way and the rate's debt.
+ * The sending half: orders wait in line, two are under way. No clock, no actor: whoever calls
+ * passes the time in, then takes the outputs and the next deadline. An owner object; its fields are
+ * the line and the transfers under way.
  */
 final class SnapshotSender {
+    /**
+     * Transfers under way at most, so that a follower need not wait for a repair. Source:
+     * CockroachDB {@code COCKROACH_CONCURRENT_SNAPSHOT_SEND_LIMIT}.
+     */
+    private static final int SLOTS = 2;
+
     private final ProcessIds ids;
     /** Rate, window and patience in force; settings change them at any time. */
     private SnapshotLimits limits;
-    /** Snapshots that wait for the one under way, first come first served. */
+    /** Snapshots that wait for a slot, first come first served. */
     private final ArrayDeque<SnapshotTransfers.Send> line = new ArrayDeque<>();
     /** Failures not told yet: who asked would try again at once. */
     private final ArrayDeque<Failure> failures = new ArrayDeque<>();
     /** What is to be carried out since the caller last took it. */
     private List<SnapshotOutput> outputs = new ArrayList<>();
-    /** The transfer under way; a store sends one snapshot at a time. */
-    private Optional<Transfer> underWay = Optional.empty();
-    /** The rate allows the next part from then on; {@code Long.MIN_VALUE} before the first. */
-    private long mayTellAtNanos = Long.MIN_VALUE;
+    /** In the order of their start. No two go to one node, which takes one at a time. */
+    private final List<Transfer> underWay = new ArrayList<>(SLOTS);
+
+    /** The rates that no transfer has now, the one that was given back last first. */
+    private final ArrayDeque<Rate> freeRates = new ArrayDeque<>(SLOTS);
+
+    /** The rate of a slot: what one transfer has overdrawn, the next pays. */
+    private static final class Rate {
+        /** It allows the next part from then on; {@code Long.MIN_VALUE} before the first. */
+        private long mayTellAtNanos = Long.MIN_VALUE;
+    }
 
     /** A failure that is told later. */
     private record Failure(SnapshotTransfers.Send order, String detail, long tellAtNanos) {}
 
-    /** The transfer under way. */
+    /** A transfer under way. */
     private static final class Transfer {
         private final TransferId id;
         private final SnapshotTransfers.Send order;
         private final SnapshotMessage.Offer offer;
         private final List<SpanSnapshot> parts;
         private final SendWindow window = new SendWindow();
+        private final Rate rate;
         /**
          * Whether the receiver has room: an offer is repeated until it says so, parts go from then
          * on.
@@ -62,12 +77,18 @@ final class SnapshotSender {
         /** When something was said to it last. */
         private long toldAtNanos;
 
-        Transfer(TransferId id, SnapshotTransfers.Send order, long partBytes, long nowNanos) {
+        Transfer(
+                TransferId id,
+                SnapshotTransfers.Send order,
+                long partBytes,
+                Rate rate,
+                long nowNanos) {
             InstallSnapshot message = order.message();
             Snapshot snapshot = message.snapshot();
             SnapshotData data = (SnapshotData) snapshot.data();
             this.id = id;
             this.order = order;
+            this.rate = rate;
             this.parts = data.content().cut(partBytes);
             InstallSnapshot head = new InstallSnapshot(
                     message.from(),
@@ -108,18 +129,32 @@ final class SnapshotSender {
     void cancel(RangeId range) {
         line.removeIf(order -> order.range().equals(range));
         failures.removeIf(failure -> failure.order().range().equals(range));
-        underWay.filter(transfer -> transfer.order.range().equals(range)).ifPresent(transfer -> {
+        for (Transfer transfer : those(transfer -> transfer.order.range().equals(range))) {
             tell(transfer, new SnapshotMessage.Abandon(transfer.id));
-            underWay = Optional.empty();
-        });
+            free(transfer);
+        }
+    }
+
+    private List<Transfer> those(Predicate<Transfer> wanted) {
+        return underWay.stream().filter(wanted).toList();
+    }
+
+    private List<Transfer> to(NodeId node) {
+        return those(transfer -> transfer.order.to().equals(node));
+    }
+
+    private void free(Transfer transfer) {
+        underWay.remove(transfer);
+        freeRates.push(transfer.rate);
     }
 
     /** The receiver has said something; that others come first is no more than a sign of life. */
     void onReply(SnapshotMessage reply, long nowNanos) {
-        if (underWay.isEmpty() || !underWay.get().id.equals(reply.id())) {
-            return;
-        }
-        Transfer transfer = underWay.get();
+        those(transfer -> transfer.id.equals(reply.id()))
+                .forEach(transfer -> onReply(transfer, reply, nowNanos));
+    }
+
+    private void onReply(Transfer transfer, SnapshotMessage reply, long nowNanos) {
         transfer.window.heard(nowNanos - transfer.heardAtNanos);
         transfer.heardAtNanos = nowNanos;
         if (reply instanceof Accepted) {
@@ -141,19 +176,18 @@ final class SnapshotSender {
         transfer.received = Math.max(transfer.received, count);
         transfer.next = Math.max(transfer.next, transfer.received);
         if (transfer.received == transfer.parts.size()) {
-            underWay = Optional.empty();
+            free(transfer);
             end(transfer.order, true, "");
         }
     }
 
     /** A node's process is gone. */
     void onPeerLost(NodeId node, long nowNanos) {
-        underWay.filter(transfer -> transfer.order.to().equals(node))
-                .ifPresent(transfer -> fail(transfer, "the receiver is gone", nowNanos));
+        to(node).forEach(transfer -> fail(transfer, "the receiver is gone", nowNanos));
     }
 
     private void fail(Transfer transfer, String detail, long nowNanos) {
-        underWay = Optional.empty();
+        free(transfer);
         failures.add(new Failure(transfer.order, detail, nowNanos + limits.pauseNanos()));
     }
 
@@ -171,17 +205,34 @@ final class SnapshotSender {
             Failure failure = failures.poll();
             end(failure.order(), false, failure.detail());
         }
-        underWay.filter(transfer -> nowNanos - transfer.heardAtNanos >= limits.patienceNanos())
-                .ifPresent(transfer -> {
-                    tell(transfer, new SnapshotMessage.Abandon(transfer.id));
-                    fail(transfer, "the receiver is silent", nowNanos);
-                });
-        if (underWay.isEmpty() && !line.isEmpty()) {
-            TransferId id = new TransferId(ids.node(), ids.incarnation(), ids.nextNumber());
-            underWay = Optional.of(new Transfer(id, line.poll(), limits.partBytes(), nowNanos));
-            offer(underWay.get(), nowNanos);
+        for (Transfer silent : those(transfer -> nowNanos >= givenUpAtNanos(transfer))) {
+            tell(silent, new SnapshotMessage.Abandon(silent.id));
+            fail(silent, "the receiver is silent", nowNanos);
         }
-        underWay.ifPresent(transfer -> advance(transfer, nowNanos));
+        for (var order = next(); order.isPresent(); order = next()) {
+            begin(order.get(), nowNanos);
+        }
+        underWay.forEach(transfer -> advance(transfer, nowNanos));
+    }
+
+    private long givenUpAtNanos(Transfer transfer) {
+        return transfer.heardAtNanos + limits.patienceNanos();
+    }
+
+    /** The first order that can begin. */
+    private Optional<SnapshotTransfers.Send> next() {
+        return underWay.size() == SLOTS
+                ? Optional.empty()
+                : line.stream().filter(order -> to(order.to()).isEmpty()).findFirst();
+    }
+
+    private void begin(SnapshotTransfers.Send order, long nowNanos) {
+        line.remove(order);
+        TransferId id = new TransferId(ids.node(), ids.incarnation(), ids.nextNumber());
+        Rate rate = freeRates.isEmpty() ? new Rate() : freeRates.pop();
+        Transfer transfer = new Transfer(id, order, limits.partBytes(), rate, nowNanos);
+        underWay.add(transfer);
+        offer(transfer, nowNanos);
     }
 
     private void advance(Transfer transfer, long nowNanos) {
@@ -194,13 +245,15 @@ final class SnapshotSender {
         if (isOverdue(transfer, nowNanos)) {
             goBack(transfer);
         }
-        while (hasRoom(transfer) && nowNanos >= mayTellAtNanos) {
+        Rate rate = transfer.rate;
+        while (hasRoom(transfer) && nowNanos >= rate.mayTellAtNanos) {
             SpanSnapshot part = transfer.parts.get(transfer.next);
             tell(transfer, new SnapshotMessage.Part(transfer.id, transfer.next, part));
             transfer.toldAtNanos = nowNanos;
             transfer.next++;
             transfer.unacknowledgedBytes += part.bytes();
-            mayTellAtNanos = Math.max(mayTellAtNanos, nowNanos) + limits.sendingNanos(part.bytes());
+            rate.mayTellAtNanos =
+                    Math.max(rate.mayTellAtNanos, nowNanos) + limits.sendingNanos(part.bytes());
         }
     }
 
@@ -241,18 +294,21 @@ final class SnapshotSender {
     /** When {@link #tick} has something to do next. */
     long deadlineNanos() {
         long due = failures.isEmpty() ? Long.MAX_VALUE : failures.peek().tellAtNanos();
-        if (underWay.isEmpty()) {
-            return line.isEmpty() ? due : Long.MIN_VALUE;
+        for (Transfer transfer : underWay) {
+            due = Math.min(due, deadlineNanos(transfer));
         }
-        Transfer transfer = underWay.get();
-        due = Math.min(due, transfer.heardAtNanos + limits.patienceNanos());
+        return next().isPresent() ? Long.MIN_VALUE : due;
+    }
+
+    private long deadlineNanos(Transfer transfer) {
+        long due = givenUpAtNanos(transfer);
         if (!transfer.isAccepted) {
             return Math.min(due, transfer.toldAtNanos + limits.resendNanos());
         }
         if (transfer.hasUnacknowledged()) {
             due = Math.min(due, resendAtNanos(transfer));
         }
-        return hasRoom(transfer) ? Math.min(due, mayTellAtNanos) : due;
+        return hasRoom(transfer) ? Math.min(due, transfer.rate.mayTellAtNanos) : due;
     }
 
     /** What is to be done since the last call. */

@@ -9,10 +9,10 @@
  * {@link io.biplane.kvserver.snapshot.SnapshotMessage}; its two halves, {@code SnapshotSender} and
  * {@code SnapshotReceiver}, know no actors and no clock.
  *
- * <p>Rules: a node sends one snapshot at a time, at the rate of the settings, and takes one at a
- * time; others wait, in order. A window of unacknowledged bytes lets far receivers keep up. What is
- * lost is sent again from the last part acknowledged; silence longer than the patience, a dead
- * peer, a refusal end a transfer, and Raft decides what is wanted then.
+ * <p>Rules: a node sends two snapshots at a time, to two nodes, each at the rate of the settings,
+ * and takes one at a time; others wait, in order. A window of unacknowledged bytes lets far
+ * receivers keep up. What is lost is sent again from the last part acknowledged; silence longer
+ * than the patience, a dead peer, a refusal end a transfer, and Raft decides what is wanted then.
  *
  * <p>Invariants: a snapshot arrives whole or not at all; each order ends once, unless it is
  * cancelled or the process dies; nothing of a transfer survives the process, so that a
@@ -21,9 +21,9 @@
  * <p>Left out: delegated senders, priorities (recovery before rebalancing), admission control at
  * the receiver. Runs on the node's actor thread; virtual time passes for each part.
  *
- * <p>Sources: CockroachDB {@code pkg/kv/kvserver/store_snapshot.go} (parts of 256 KiB, one snapshot
- * at a time on either side, rate {@code kv.snapshot_rebalance.max_rate}).
+ * <p>Sources: CockroachDB {@code pkg/kv/kvserver/store_snapshot.go} (parts of 256 KiB, two senders
+ * and one receiver a store, rate {@code kv.snapshot_rebalance.max_rate}).
  *
- * <p>Decisions: docs/decisions/0024.
+ * <p>Decisions: docs/decisions/0024, 0390.
  */
 package io.biplane.kvserver.snapshot;

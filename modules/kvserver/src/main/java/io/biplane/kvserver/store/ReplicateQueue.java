@@ -15,6 +15,7 @@ import io.biplane.settings.kv.KvConfig;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,10 @@ final class ReplicateQueue implements StoreQueue {
      */
     private static final long TURN_NANOS = 60_000_000_000L;
 
-    /** A node that begins to leave is seen to within so long. Our choice (docs/decisions/0388). */
+    /**
+     * A node that begins to leave, or that a repair waits for, is seen to within so long. Our
+     * choice (docs/decisions/0388).
+     */
     private static final long NOTICE_NANOS = 1_000_000_000L;
 
     private final StoreSetup setup;
@@ -57,6 +61,8 @@ final class ReplicateQueue implements StoreQueue {
     private long dueNanos = Long.MAX_VALUE;
 
     private record Order(RangeId range, long sinceNanos) {}
+
+    private record Repair(RangeId range, Replica.ChangeReplicas change) {}
 
     ReplicateQueue(StoreSetup setup, Replicas replicas) {
         this.setup = setup;
@@ -99,13 +105,17 @@ final class ReplicateQueue implements StoreQueue {
 
     /** Looks soon. Source: CockroachDB {@code makeOnNodeDecommissioningCallback}, at once. */
     void onNodeLeaves(long nowNanos) {
+        lookSoon(nowNanos);
+    }
+
+    private void lookSoon(long nowNanos) {
         dueNanos = Math.min(dueNanos, nowNanos + NOTICE_NANOS);
     }
 
     /**
-     * Looks at once, and says so, if a range has just come here amid a change: who is removed from
-     * one hands lease and leadership on, and leaves the last steps to their next holder
-     * (docs/decisions/0026). To be asked before the store takes the status.
+     * Looks at once, and says so, if a range that needs a repair has just come here: who is to
+     * leave one hands lease and leadership on, and leaves the steps that are left to their next
+     * holder (docs/decisions/0026). To be asked before the store takes the status.
      */
     boolean wakes(ReplicaStatus status, long nowNanos) {
         if (!status.holdsLease() || !status.isLeader() || underWay.isPresent()) {
@@ -114,11 +124,16 @@ final class ReplicateQueue implements StoreQueue {
         Hosted before = replicas.byRange().get(status.range());
         boolean hasCome = before != null
                 && !(before.holdsLease() && before.isLeader())
-                && status.descriptor().filter(RangeDescriptor::isChanging).isPresent();
+                && status.descriptor().filter(this::needsRepair).isPresent();
         if (hasCome) {
             dueNanos = nowNanos;
         }
         return hasCome;
+    }
+
+    private boolean needsRepair(RangeDescriptor descriptor) {
+        return descriptor.isChanging()
+                || !toReplace(descriptor, setup.views().liveness().current()).isEmpty();
     }
 
     /**
@@ -131,10 +146,7 @@ final class ReplicateQueue implements StoreQueue {
         replicas.checkMemberships();
     }
 
-    /**
-     * Looks for the first range to repair and orders its repair. One whose new replica is to be on
-     * a node without a connection comes behind all others (docs/decisions/0378).
-     */
+    /** Orders the most urgent repair; of equal ones, that whose turn it is. */
     private void scan(long nowNanos) {
         pausedUntilNanos.values().removeIf(until -> until <= nowNanos);
         if (underWay.filter(order -> nowNanos - order.sinceNanos() < TURN_NANOS).isPresent()) {
@@ -150,7 +162,8 @@ final class ReplicateQueue implements StoreQueue {
         inTurn.removeAll(overdue);
         inTurn.addAll(overdue);
         LivenessView liveness = setup.views().liveness().current();
-        Optional<Runnable> outOfReach = Optional.empty();
+        TreeMap<NodeId, Integer> counts = replicas.replicaCounts();
+        List<Repair> repairs = new ArrayList<>();
         for (RangeId range : inTurn) {
             Hosted hosted = replicas.byRange().get(range);
             if (!hosted.holdsLease()
@@ -159,17 +172,36 @@ final class ReplicateQueue implements StoreQueue {
                     || pausedUntilNanos.containsKey(range)) {
                 continue;
             }
-            Optional<Replica.ChangeReplicas> repair = repair(hosted.descriptor().get(), liveness);
-            if (repair.isEmpty()) {
-                tried.remove(range);
-            } else if (repair.get().add().map(setup::isConnected).orElse(true)) {
-                order(range, repair.get(), nowNanos);
-                return;
-            } else if (outOfReach.isEmpty()) {
-                outOfReach = Optional.of(() -> order(range, repair.get(), nowNanos));
+            RangeDescriptor descriptor = hosted.descriptor().get();
+            Optional<Replica.ChangeReplicas> repair = repair(descriptor, liveness, counts);
+            if (repair.isPresent()) {
+                repairs.add(new Repair(range, repair.get()));
+                continue;
+            }
+            tried.remove(range);
+            if (needsRepair(descriptor)) {
+                lookSoon(nowNanos); // for a node to join or come back, as from a purgatory
             }
         }
-        outOfReach.ifPresent(Runnable::run);
+        repairs.stream()
+                .min(urgency(liveness))
+                .ifPresent(first -> order(first.range(), first.change(), nowNanos));
+    }
+
+    /**
+     * A repair whose new replica is to be on a node without a connection comes behind all others
+     * (docs/decisions/0378). A replica that still votes can wait for those that do not. Source:
+     * CockroachDB {@code AllocatorAction.Priority}.
+     */
+    private Comparator<Repair> urgency(LivenessView liveness) {
+        return Comparator.<Repair, Boolean>comparing(
+                        repair -> !repair.change().add().map(setup::isConnected).orElse(true))
+                .thenComparing(repair -> overdue.contains(repair.range()))
+                .thenComparing(repair -> !overdue.contains(repair.range())
+                        && repair.change()
+                                .remove()
+                                .filter(node -> isLive(liveness, node))
+                                .isPresent());
     }
 
     private void order(RangeId range, Replica.ChangeReplicas repair, long nowNanos) {
@@ -181,30 +213,42 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     private Optional<Replica.ChangeReplicas> repair(
-            RangeDescriptor descriptor, LivenessView liveness) {
+            RangeDescriptor descriptor, LivenessView liveness, TreeMap<NodeId, Integer> counts) {
         if (descriptor.isChanging()) {
             return Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
         }
-        for (ReplicaDescriptor replica : descriptor.replicas()) {
-            NodeState state = state(liveness, replica.node());
-            if (state == NodeState.DEAD
-                    || state == NodeState.DECOMMISSIONING
-                    || state == NodeState.DECOMMISSIONED) {
-                Optional<NodeId> target =
-                        target(descriptor, replica.node(), liveness, replicas.replicaCounts());
-                if (target.isPresent() || isSpared(descriptor, replica.node(), liveness)) {
-                    return Optional.of(
-                            new Replica.ChangeReplicas(target, Optional.of(replica.node())));
-                }
+        for (NodeId node : toReplace(descriptor, liveness)) {
+            Optional<NodeId> target = target(descriptor, node, liveness, counts);
+            if (target.isPresent() || isSpared(descriptor, node, liveness)) {
+                return Optional.of(new Replica.ChangeReplicas(target, Optional.of(node)));
             }
         }
         return Optional.empty();
     }
 
+    /** The nodes of a range that are dead or leave; those that still vote come last. */
+    private List<NodeId> toReplace(RangeDescriptor descriptor, LivenessView liveness) {
+        List<NodeId> nodes = new ArrayList<>();
+        for (ReplicaDescriptor replica : descriptor.replicas()) {
+            NodeState state = state(liveness, replica.node());
+            if (state == NodeState.DEAD
+                    || state == NodeState.DECOMMISSIONING
+                    || state == NodeState.DECOMMISSIONED) {
+                nodes.add(replica.node());
+            }
+        }
+        nodes.sort(Comparator.comparing(node -> isLive(liveness, node)));
+        return nodes;
+    }
+
+    private boolean isLive(LivenessView liveness, NodeId node) {
+        return liveness.isLive(node, setup.views().clock().peek());
+    }
+
     /**
      * Whether a range goes on without the replica of a node that leaves, as no other could ever
-     * take it. Those that stay need a quorum that is live. Source: CockroachDB
-     * {@code GetNeededVoters}.
+     * take it, or the others are as many as it needs with the nodes that stay. Those that stay need
+     * a quorum that is live. Source: CockroachDB {@code GetNeededVoters}.
      */
     private boolean isSpared(RangeDescriptor descriptor, NodeId leaving, LivenessView liveness) {
         List<NodeId> staying = liveness.active();
@@ -212,10 +256,10 @@ final class ReplicateQueue implements StoreQueue {
                 .map(ReplicaDescriptor::node)
                 .filter(node -> !node.equals(leaving))
                 .toList();
-        Timestamp now = setup.views().clock().peek();
-        long live = others.stream().filter(node -> liveness.isLive(node, now)).count();
+        long live = others.stream().filter(node -> isLive(liveness, node)).count();
+        int neededMax = staying.size() - (staying.size() + 1) % 2; // an odd number
         return !staying.contains(leaving)
-                && others.containsAll(staying)
+                && (others.containsAll(staying) || others.size() >= neededMax)
                 && staying.size() >= VOTERS_MIN
                 && 2 * live > others.size();
     }
