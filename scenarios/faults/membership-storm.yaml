@@ -12,6 +12,8 @@ clusters:
     storage: heap
     virtual_clusters:
       main: { ranges: 1 }
+    # By default a drained node lets such a client wait until that gives up, two seconds at each.
+    settings: { server.controller.mux_virtual_cluster_wait.timeout: 0s }
 
 timings: { replicate_queue_interval: 1s }
 

@@ -51,6 +51,14 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
             implements Command {}
 
     /**
+     * A batch is sent to no further replica. Its answer is that of the attempt under way, or says
+     * whether an earlier one may have taken effect. Source: CockroachDB's {@code DistSender}, whose
+     * context is cancelled.
+     */
+    @TraceName("kv-client.stop-repeating")
+    public record StopRepeating(TxnId batch) implements Command {}
+
+    /**
      * Asks who serves spans, for whoever wants to work near the rows.
      *
      * @param requestId the caller's number, echoed in the answer
@@ -155,6 +163,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         return ReceiveByClass.<Command>builder()
                 .onMessage(Send.class, this::onSend)
                 .onMessage(Locate.class, this::onLocate)
+                .onMessage(StopRepeating.class, this::onStopRepeating)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(PeerGone.class, this::onPeerGone)
                 .onMessage(Tick.class, tick -> onTick())
@@ -173,6 +182,15 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         callers.put(sendId, new Caller(send.requestId(), send.batch().txn(), send.replyTo()));
         services.reached(KvStage.ROUTE, send.batch().txn(), "");
         core.onSend(sendId, send.batch(), services.monotonicNanos());
+        return carryOut();
+    }
+
+    private Behavior<Command> onStopRepeating(StopRepeating stop) {
+        callers.forEach((sendId, caller) -> {
+            if (caller.batch().equals(stop.batch())) {
+                core.stopRepeating(sendId);
+            }
+        });
         return carryOut();
     }
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Drives partial batches: asks one replica after another until one answers what concerns the
@@ -76,6 +77,9 @@ final class PartialBatchSender {
 
     /** First keys of ranges nobody served of: what is known of them may be stale. */
     private final List<Key> doubtful = new ArrayList<>();
+
+    /** Sends that make no further attempt. */
+    private final TreeSet<Long> stopped = new TreeSet<>();
 
     private long nextId = 1;
 
@@ -160,6 +164,9 @@ final class PartialBatchSender {
     }
 
     private void ask(PartialBatch partial, NodeId target, long nowNanos) {
+        if (stopped.contains(partial.sendId)) {
+            return;
+        }
         partial.asking(target);
         peers.asking(target, nowNanos);
         breakers.asking(partial.range(), target, nowNanos);
@@ -341,6 +348,23 @@ final class PartialBatchSender {
         for (PartialBatch partial : legsOf(sendId)) {
             end(partial);
         }
+    }
+
+    /** No replica is asked for a send any more. */
+    void stop(long sendId) {
+        stopped.add(sendId);
+    }
+
+    /** Sends that were stopped and wait for no replica; each is told once. */
+    List<Long> takeSpent() {
+        if (stopped.isEmpty()) {
+            return List.of();
+        }
+        List<Long> spent = stopped.stream()
+                .filter(send -> legsOf(send).stream().noneMatch(leg -> attempts.isOpenFor(leg.id)))
+                .toList();
+        spent.forEach(stopped::remove);
+        return spent;
     }
 
     /** Ends the lookup of a key. */

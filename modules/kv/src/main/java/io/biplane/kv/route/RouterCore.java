@@ -113,8 +113,16 @@ final class RouterCore {
         return cache;
     }
 
+    /** The send makes no further attempt, and ends when none is under way. */
+    void stopRepeating(long sendId) {
+        partials.stop(sendId);
+    }
+
     /** What is to be done since the last call. */
     List<RouterOutput> drain() {
+        for (long sendId : partials.takeSpent()) {
+            Optional.ofNullable(sends.get(sendId)).ifPresent(this::giveUp);
+        }
         List<RouterOutput> drained = List.copyOf(outputs);
         outputs.clear();
         return drained;

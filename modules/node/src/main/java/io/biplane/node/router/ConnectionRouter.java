@@ -15,7 +15,8 @@ import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.cost.SqlCostModel;
 
 import java.time.Duration;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The SQL port of one node. Its state: connections that wait for the default target. */
@@ -27,10 +28,16 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
             "Double check your \"-ccluster=\" connection option or your \"cluster:\" database name"
                     + " prefix.";
 
+    private static final ConnectProtocol.Command WAITED = ConnectProtocol.WaitedEnough.INSTANCE;
+
     private final Setup setup;
     private final TimerScheduler<ConnectProtocol.Command> timers;
-    private final TreeMap<Long, ConnectProtocol.ToServer> waiting = new TreeMap<>();
-    private long lastWaitId;
+
+    /**
+     * In the order they came. They share the deadline of the first, as in CockroachDB's
+     * {@code waitForTenantServer}.
+     */
+    private final List<ConnectProtocol.ToServer> waiting = new ArrayList<>();
 
     /**
      * What the gateway works by.
@@ -73,7 +80,7 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
                 .onMessage(ConnectProtocol.Identify.class, this::onConnect)
                 .onMessage(ConnectProtocol.Admit.class, this::onConnect)
                 .onMessageEquals(ConnectProtocol.RoutesChanged.INSTANCE, this::onRoutesChanged)
-                .onMessage(ConnectProtocol.WaitedEnough.class, this::onWaitedEnough)
+                .onMessageEquals(WAITED, this::onWaitedEnough)
                 .build();
     }
 
@@ -94,36 +101,37 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
             to.server().tell(request);
         } else if (route instanceof RoutingTable.Nowhere nowhere) {
             refuse(request, nowhere.name());
+        } else if (route == RoutingTable.Drained.INSTANCE) {
+            request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
         } else {
-            lastWaitId++;
-            waiting.put(lastWaitId, request);
-            ConnectProtocol.WaitedEnough enough = new ConnectProtocol.WaitedEnough(lastWaitId);
-            timers.startSingleTimer(enough, enough, setup.defaultWait().get());
+            waiting.add(request);
+            if (!timers.isTimerActive(WAITED)) {
+                timers.startSingleTimer(WAITED, setup.defaultWait().get());
+            }
         }
         return this;
     }
 
-    /** Those that wait are looked at again, in the order they came. */
     private Behavior<ConnectProtocol.Command> onRoutesChanged() {
-        TreeMap<Long, ConnectProtocol.ToServer> again = new TreeMap<>(waiting);
-        again.forEach((id, request) -> {
-            RoutingTable.Route route = setup.routes().current().route(request.virtualCluster());
-            if (!(route instanceof RoutingTable.Wait)) {
-                waiting.remove(id);
-                timers.cancel(new ConnectProtocol.WaitedEnough(id));
-                onConnect(request);
-            }
-        });
+        takeWaiting().forEach(this::onConnect);
+        if (waiting.isEmpty()) {
+            timers.cancel(WAITED);
+        }
         return this;
     }
 
-    private Behavior<ConnectProtocol.Command> onWaitedEnough(ConnectProtocol.WaitedEnough enough) {
-        ConnectProtocol.ToServer request = waiting.remove(enough.id());
-        if (request != null) {
+    private Behavior<ConnectProtocol.Command> onWaitedEnough() {
+        for (ConnectProtocol.ToServer request : takeWaiting()) {
             String name = request.virtualCluster();
             refuse(request, name.isEmpty() ? setup.routes().current().defaultTarget() : name);
         }
         return this;
+    }
+
+    private List<ConnectProtocol.ToServer> takeWaiting() {
+        List<ConnectProtocol.ToServer> taken = List.copyOf(waiting);
+        waiting.clear();
+        return taken;
     }
 
     private static void refuse(ConnectProtocol.ToServer request, String name) {

@@ -88,7 +88,6 @@ final class Drainer {
             return;
         }
         drain = Optional.of(NodeDrain.begin());
-        parts.markDraining();
         emitStep(NodeDrain.Step.TENANTS);
         parts.virtualClusters().tell(VirtualClusters.DrainTenants.INSTANCE);
     }

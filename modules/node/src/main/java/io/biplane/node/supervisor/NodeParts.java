@@ -70,17 +70,12 @@ final class NodeParts {
     private final ProcessIds ids;
     private final ActorRef<VirtualClusters.Command> virtualClusters;
     private final ActorRef<ConnectProtocol.Command> gateway;
-    private Phase phase = Phase.STARTING;
+    /** Until clients may come. */
+    private boolean isStarting = true;
     /** How many statements operators have made here; names the actors that carry them out. */
     private long statements;
     /** Whether this process has read the control state once. */
     private boolean isControlKnown;
-
-    private enum Phase {
-        STARTING,
-        RUNNING,
-        DRAINING
-    }
 
     private NodeParts(
             NodeBoot boot,
@@ -279,21 +274,18 @@ final class NodeParts {
 
     /** Why a new connection should not come here; empty when it may. */
     private String unready(String virtualCluster) {
-        return switch (phase) {
-            case STARTING -> "node is not ready";
-            case DRAINING -> "node is shutting down";
-            case RUNNING -> {
-                if (!kv.views()
-                        .liveness()
-                        .current()
-                        .isLive(seat.node(), clock.clock().peek())) {
-                    yield "node is not healthy";
-                }
-                yield routes.current().serves(virtualCluster)
-                        ? ""
-                        : "service unavailable for target tenant";
-            }
-        };
+        RoutingTable table = routes.current();
+        // Each SQL server answers for itself: the system's is ready while the others drain.
+        if (table.isDraining(virtualCluster)) {
+            return "node is shutting down";
+        }
+        if (isStarting) {
+            return "node is not ready";
+        }
+        if (!kv.views().liveness().current().isLive(seat.node(), clock.clock().peek())) {
+            return "node is not healthy";
+        }
+        return table.serves(virtualCluster) ? "" : "service unavailable for target tenant";
     }
 
     private Duration defaultWait() {
@@ -337,17 +329,13 @@ final class NodeParts {
     }
 
     void markRunning() {
-        phase = Phase.RUNNING;
+        isStarting = false;
         services.emit(new NodeChange.NodeBooted(boot.binary()));
     }
 
     /** Clients may come to the servers that there are, though the start is not over. */
     void markServing() {
-        phase = Phase.RUNNING;
-    }
-
-    void markDraining() {
-        phase = Phase.DRAINING;
+        isStarting = false;
     }
 
     SettingsSnapshot systemSettings() {

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /**
  * Which tables a transaction has to guard beside those that it writes to. Its commit proves that
  * what it has read is unchanged, and an index or a table that is gone never changes. One that only
- * reads has nothing to prove. State: the tables that were read before its first write.
+ * reads has nothing to prove when it commits. State: the tables that were read before its first
+ * write.
  */
 public final class ReadTables {
     private final Map<Long, TableDescriptor> unguarded = new TreeMap<>();

@@ -52,6 +52,16 @@ public final class CatalogStore {
         transaction.guard(CatalogKeys.descriptor(tenantPrefix, table.id()), table.version());
     }
 
+    /** Tells a transaction that it reads tables as they are described. */
+    public void readBy(KvTransaction transaction, List<TableDescriptor> tables) {
+        for (TableDescriptor table : tables) {
+            if (!table.isSystem()) {
+                transaction.readsBy(
+                        CatalogKeys.descriptor(tenantPrefix, table.id()), table.version());
+            }
+        }
+    }
+
     /** The id of the table called {@code name}, if there is one. */
     Promise<Optional<Long>> tableId(KvTransaction transaction, String name) {
         return transaction

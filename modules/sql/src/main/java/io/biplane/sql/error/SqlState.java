@@ -90,8 +90,6 @@ public enum SqlState {
     QUERY_CANCELED("57014"),
     /** The server or virtual cluster is shutting down or draining. */
     ADMIN_SHUTDOWN("57P01"),
-    /** Nothing can serve this at present. */
-    CANNOT_CONNECT_NOW("57P03"),
     IDLE_SESSION_TIMEOUT("57P05"),
     /** A connection between SQL instances; CockroachDB's own code of this class. */
     INTERNAL_CONNECTION_FAILURE("58C01"),

@@ -86,7 +86,7 @@ public final class CountingTransaction implements KvTransaction {
         inner.guard(key, version);
     }
 
-    /** A commit that has begun is waited for: nobody could say how it ended. */
+    /** Whoever began a commit decides whether a cancellation ends the wait for it. */
     @Override
     public Promise<CommitResult> commit() {
         if (cancellation.reason().isPresent()) {
@@ -97,6 +97,16 @@ public final class CountingTransaction implements KvTransaction {
             work.addKvRequest();
         }
         return inner.commit();
+    }
+
+    @Override
+    public void readsBy(Key key, long version) {
+        inner.readsBy(key, version);
+    }
+
+    @Override
+    public void giveUp() {
+        inner.giveUp();
     }
 
     @Override

@@ -1,7 +1,17 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.key.Timestamp;
+
 /** Where a session gets its transactions from. One per tenant server or one per session. */
 public interface KvConnection {
     /** A new transaction, within the tenant's own span. Costs nothing until it reads or writes. */
     KvTransaction begin(TxnOptions options);
+
+    /**
+     * No write that is over by now has a later time than this, whichever clock gave it. Zero where
+     * there is one clock.
+     */
+    default Timestamp uncertainTo() {
+        return Timestamp.ZERO;
+    }
 }

@@ -10,18 +10,19 @@ import java.util.Optional;
  * One key-value transaction: the port through which SQL reaches storage. The cluster implements it;
  * SQL calls it from the session's thread only and waits on the promises.
  *
- * <p><b>Kind.</b> Optimistic. Reads see one snapshot, chosen at the latest by the first read, plus
- * this transaction's own writes: <em>read-your-own-writes is the adapter's duty</em>, for
- * {@link #get} and for {@link #scan} alike (buffered puts and inserts appear in order, buffered
- * deletes hide). Writes are buffered until {@link #commit}, which validates that nothing read
- * (keys, and spans including the gaps in them) has changed since, that no inserted key exists, that
- * all guards hold, and applies the writes atomically. For now an adapter may refuse writes that
- * fall into more than one range by {@link CommitResult.Refused} with 0A000.
+ * <p><b>Kind.</b> Optimistic. Reads see one snapshot, chosen at the latest by the first read and
+ * moved only if all reads stay as they were, plus this transaction's own writes:
+ * <em>read-your-own-writes is the adapter's duty</em>, for {@link #get} and for {@link #scan} alike
+ * (buffered puts and inserts appear in order, buffered deletes hide). Writes are buffered until
+ * {@link #commit}, which validates that nothing read (keys, and spans including the gaps in them)
+ * has changed since, that no inserted key exists, that all guards hold, and applies the writes
+ * atomically. For now an adapter may refuse writes that fall into more than one range by
+ * {@link CommitResult.Refused} with 0A000.
  *
  * <p><b>Calls.</b> {@code (get | scan | put | insert | delete | guard)* (commit | rollback)}.
- * Several reads may be outstanding; no call follows commit or rollback. Promises fail with 40001
- * when the transaction has to start again, with 40003 when the fate of a commit is unknown, with
- * 08000 when the tenant is not served, otherwise with what the error is.
+ * Several reads may be outstanding; no call but {@link #giveUp} follows commit or rollback.
+ * Promises fail with 40001 when the transaction has to start again, with 40003 when the fate of a
+ * commit is unknown, with 08000 when the tenant is not served, otherwise with what the error is.
  *
  * <p>Values are handed over: neither side changes an array it gave or got.
  */
@@ -61,8 +62,20 @@ public interface KvTransaction {
      */
     void guard(Key key, long version);
 
+    /**
+     * Says that reads go by that version of the table descriptor at {@code key}. The snapshot does
+     * not move beyond a change of it; a commit does not depend on it.
+     */
+    default void readsBy(Key key, long version) {}
+
     /** Validates and applies. A transaction without writes and guards may be answered at once. */
     Promise<CommitResult> commit();
+
+    /**
+     * Nobody waits for the commit any more: it is not sent again, lest it overtake what its client
+     * does next. What has been sent may take effect.
+     */
+    default void giveUp() {}
 
     /** Forgets the transaction; never fails. */
     void rollback();

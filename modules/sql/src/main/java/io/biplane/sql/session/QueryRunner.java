@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.StoredTable;
@@ -73,6 +74,22 @@ final class QueryRunner {
             WorkCounters work,
             Optional<PlanStatistics> statistics) {}
 
+    /**
+     * One try of a statement outside a transaction.
+     *
+     * @param number 0 for the first
+     * @param uncertainTo that of the first
+     */
+    private record Attempt(int number, Timestamp uncertainTo) {
+        Attempt next() {
+            return new Attempt(number + 1, uncertainTo);
+        }
+
+        TxnOptions options(boolean isReadOnly) {
+            return new TxnOptions(isReadOnly, true, number, Optional.of(uncertainTo));
+        }
+    }
+
     Promise<StatementResult> run(
             PlanSource.Request request, List<?> parameters, WorkCounters work) {
         return run(request, parameters, work, Optional.empty());
@@ -88,7 +105,8 @@ final class QueryRunner {
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {
             long nowMicros = server.environment().nowMicros();
-            return attempt(new Run(request, parameters, nowMicros, work, statistics), 0);
+            Run run = new Run(request, parameters, nowMicros, work, statistics);
+            return attempt(run, new Attempt(0, connection.uncertainTo()));
         }
         Run run = new Run(request, parameters, open.get().startMicros(), work, statistics);
         return plans.plan(request, transaction.changedCatalog(), work).flatMap(compiled -> {
@@ -99,6 +117,7 @@ final class QueryRunner {
             KvTransaction counting =
                     new CountingTransaction(open.get().kv(), bounds.resources(work));
             guard(transaction.toGuard(plan), counting);
+            server.catalogStore().readBy(counting, plan.tables());
             return informed(
                             compiled,
                             work,
@@ -154,24 +173,27 @@ final class QueryRunner {
     }
 
     /** Plans, runs and commits; after a conflict again, up to the session's number of retries. */
-    private Promise<StatementResult> attempt(Run run, int number) {
+    private Promise<StatementResult> attempt(Run run, Attempt attempt) {
         Promise<CompiledPlan> planned = plans.plan(run.request(), Optional.empty(), run.work());
         // A cached plan is the rule: without a callback what follows costs half.
         return planned.isComplete()
                         && planned.outcome() instanceof Promise.Success<CompiledPlan> compiled
-                ? execute(run, compiled.value(), number)
-                : planned.flatMap(compiled -> execute(run, compiled, number));
+                ? execute(run, compiled.value(), attempt)
+                : planned.flatMap(compiled -> execute(run, compiled, attempt));
     }
 
-    private Promise<StatementResult> execute(Run run, CompiledPlan compiled, int number) {
+    private Promise<StatementResult> execute(Run run, CompiledPlan compiled, Attempt attempt) {
         PhysicalPlan plan = compiled.plan();
         PlanSource.checkColumns(run.request().described(), compiled.columns());
         checkMayWrite(plan, run.request().statement(), variables.isReadOnly());
-        TxnOptions options = TxnOptions.implicit(!plan.isWrite(), number);
+        TxnOptions options = attempt.options(!plan.isWrite());
         KvTransaction kv =
                 new CountingTransaction(connection.begin(options), bounds.resources(run.work()));
         if (plan.isWrite() && plan.tables().size() > 1) {
             guard(new ReadTables().before(plan, Collections.emptySet()), kv);
+        }
+        if (plan.tables().size() > 1) {
+            server.catalogStore().readBy(kv, plan.tables());
         }
         Promise<PlanExecutor.Outcome> executing;
         try {
@@ -186,13 +208,19 @@ final class QueryRunner {
             kv.rollback();
             return Promise.failed(error);
         });
-        return running.flatMap(outcome -> kv.commit().map(committed -> {
+        return running.flatMap(outcome -> commit(kv, plan).map(committed -> {
                     if (committed instanceof CommitResult.Committed) {
                         return result(compiled, run.request().statement(), outcome, run.work());
                     }
                     throw commitError(plan, committed).toException();
                 }))
-                .recover(error -> retryOrFail(run, number, error));
+                .recover(error -> retryOrFail(run, attempt, error));
+    }
+
+    private Promise<CommitResult> commit(KvTransaction kv, PhysicalPlan plan) {
+        return plan.isWrite()
+                ? transaction.await(kv, kv.commit(), bounds.cancellation())
+                : kv.commit();
     }
 
     private static Promise<PlanExecutor.Outcome> execute(
@@ -231,13 +259,13 @@ final class QueryRunner {
                 + ", too, and all of them have to lie in one range with it.";
     }
 
-    private Promise<StatementResult> retryOrFail(Run run, int number, SqlError error) {
-        boolean mayRetry = number < variables.number(SessionVariables.AUTOMATIC_RETRIES);
+    private Promise<StatementResult> retryOrFail(Run run, Attempt attempt, SqlError error) {
+        boolean mayRetry = attempt.number() < variables.number(SessionVariables.AUTOMATIC_RETRIES);
         if (!error.isRetryable() || !mayRetry || transaction.state() == SessionState.CLOSED) {
             return Promise.failed(error);
         }
         run.work().addRetry();
-        return attempt(run, number + 1);
+        return attempt(run, attempt.next());
     }
 
     private static void checkMayWrite(PhysicalPlan plan, Statement statement, boolean isReadOnly) {

@@ -292,7 +292,7 @@ public final class SqlSession {
     }
 
     /**
-     * Ends the running statement with 57014 where it waits for others; one that commits goes on.
+     * Ends the running statement with 57014 where it waits for others; with 40003 if it commits.
      * Nothing happens if none runs.
      */
     public void cancel() {

@@ -12,8 +12,10 @@ import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
+import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
@@ -188,7 +190,8 @@ final class StatementRunner {
         }
         boolean hasChangedCatalog = transaction.changedCatalog().isPresent();
         boolean hasReplaced = transaction.hasReplaced();
-        Promise<CommitResult> committing = transaction.open().orElseThrow().kv().commit();
+        KvTransaction kv = transaction.open().orElseThrow().kv();
+        Promise<CommitResult> committing = kv.commit();
         transaction.end();
         Promise<StatementResult> committed = committing.map(result -> {
             if (hasChangedCatalog || result instanceof CommitResult.GuardFailed) {
@@ -199,12 +202,13 @@ final class StatementRunner {
             });
             return StatementResult.done("COMMIT", work);
         });
+        Cancellation cancellation = bounds.cancellation();
         return hasChangedCatalog
-                ? committed.flatMap(done -> bounds.cancellation()
-                        .orUnknown(
-                                SchemaRunner.SCHEMA_CHANGE,
-                                controlPlane.tellOfTables(hasReplaced).map(told -> done)))
-                : committed;
+                ? cancellation.orUnknown(
+                        SchemaRunner.SCHEMA_CHANGE,
+                        committed.flatMap(
+                                done -> controlPlane.tellOfTables(hasReplaced).map(told -> done)))
+                : transaction.await(kv, committed, cancellation);
     }
 
     Promise<StatementResult> rollback(WorkCounters work) {

@@ -6,8 +6,10 @@ import io.biplane.sql.change.ReadTables;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PhysicalPlan;
 
 import java.util.List;
@@ -105,6 +107,19 @@ final class TransactionScope {
     /** The tables that a commit depends on from this plan on, beside the one that it writes to. */
     List<TableDescriptor> toGuard(PhysicalPlan plan) {
         return readTables.before(plan, madeTables);
+    }
+
+    /**
+     * Waits for a commit until its statement is cancelled, and then gives it up. That of a client
+     * which is gone is seen to its outcome, for which schema changes wait.
+     */
+    <T> Promise<T> await(KvTransaction kv, Promise<T> commit, Cancellation cancellation) {
+        return cancellation.orUnknown("what was sent of the commit", commit).recover(error -> {
+            if (!commit.isComplete() && state != SessionState.CLOSED) {
+                kv.giveUp();
+            }
+            return Promise.failed(error);
+        });
     }
 
     SessionState state() {

@@ -156,9 +156,11 @@ public final class ConnectProtocol {
         INSTANCE
     }
 
-    /** A connection has waited for the default target as long as it may. */
+    /** The first connection has waited for the default target as long as it may. */
     @TraceName("connect.waited-enough")
-    public record WaitedEnough(long id) implements Command {}
+    public enum WaitedEnough implements Command {
+        INSTANCE
+    }
 
     /** Answer to {@link Connect}. */
     public sealed interface ConnectReply {}
@@ -184,5 +186,9 @@ public final class ConnectProtocol {
      */
     @TraceName("connect.refused")
     public record Refused(String sqlState, String message, String hint)
-            implements ConnectReply, WireMessage {}
+            implements ConnectReply, WireMessage {
+        /** By a server that drains. */
+        public static final Refused DRAINING =
+                new Refused("57P01", "server is not accepting clients, try another node", "");
+    }
 }

@@ -4,24 +4,30 @@ import akka.actor.typed.ActorRef;
 
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Which SQL server on this node a name leads to. Immutable.
  *
  * @param servers by name of the virtual cluster; only those that take connections
  * @param defaultTarget where connections without a name go
- * @param isDraining whether the node drains: then nobody waits for a server, none will come
+ * @param draining names whose server has begun to drain, and has had no successor
  */
 public record RoutingTable(
         SortedMap<String, ActorRef<ConnectProtocol.ToServer>> servers,
         String defaultTarget,
-        boolean isDraining) {
+        SortedSet<String> draining) {
+    private static final String SYSTEM = "system";
+
     /** Before anything is known. */
-    public static final RoutingTable EMPTY = new RoutingTable(new TreeMap<>(), "system", false);
+    public static final RoutingTable EMPTY =
+            new RoutingTable(new TreeMap<>(), SYSTEM, new TreeSet<>());
 
     public RoutingTable {
         servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
+        draining = Collections.unmodifiableSortedSet(new TreeSet<>(draining));
     }
 
     /** What becomes of a connection. */
@@ -33,12 +39,18 @@ public record RoutingTable(
     /** It waits for the default target to be served. */
     public record Wait(String name) implements Route {}
 
+    /** The system's server has drained; it turns clients away until the process ends. */
+    public enum Drained implements Route {
+        INSTANCE
+    }
+
     /** Nobody serves it here. */
     public record Nowhere(String name) implements Route {}
 
     /**
-     * Decides about a name; an empty one means the default target. Source:
-     * docs/reference/virtual-clusters.md §8.
+     * Decides about a name; an empty one means the default target. That is waited for also on a
+     * node that drains, where it will not come. Source: docs/reference/virtual-clusters.md §8;
+     * CockroachDB {@code shouldWaitForTenantServer}.
      */
     public Route route(String requested) {
         String name = requested.isEmpty() ? defaultTarget : requested;
@@ -46,27 +58,42 @@ public record RoutingTable(
         if (server != null) {
             return new To(server);
         }
-        return name.equals(defaultTarget) && !isDraining ? new Wait(name) : new Nowhere(name);
+        if (name.equals(SYSTEM) && draining.contains(name)) {
+            return Drained.INSTANCE;
+        }
+        return name.equals(defaultTarget) ? new Wait(name) : new Nowhere(name);
     }
 
     public RoutingTable with(String name, ActorRef<ConnectProtocol.ToServer> server) {
         TreeMap<String, ActorRef<ConnectProtocol.ToServer>> next = new TreeMap<>(servers);
         next.put(name, server);
-        return new RoutingTable(next, defaultTarget, isDraining);
+        return new RoutingTable(next, defaultTarget, draining);
     }
 
     public RoutingTable without(String name) {
         TreeMap<String, ActorRef<ConnectProtocol.ToServer>> next = new TreeMap<>(servers);
         next.remove(name);
-        return new RoutingTable(next, defaultTarget, isDraining);
+        return new RoutingTable(next, defaultTarget, draining);
     }
 
     public RoutingTable withDefault(String name) {
-        return new RoutingTable(servers, name, isDraining);
+        return new RoutingTable(servers, name, draining);
     }
 
-    public RoutingTable draining() {
-        return new RoutingTable(servers, defaultTarget, true);
+    /** The server of that name begins to drain, or a new one starts. */
+    public RoutingTable withDraining(String name, boolean isDraining) {
+        TreeSet<String> next = new TreeSet<>(draining);
+        if (isDraining) {
+            next.add(name);
+        } else {
+            next.remove(name);
+        }
+        return new RoutingTable(servers, defaultTarget, next);
+    }
+
+    /** Whether the server of that name has begun to drain; empty means the default target. */
+    public boolean isDraining(String name) {
+        return draining.contains(name.isEmpty() ? defaultTarget : name);
     }
 
     public boolean serves(String name) {

@@ -8,7 +8,6 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.route.KvClient;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
 import io.biplane.sql.exec.Promise;
@@ -174,7 +173,7 @@ public final class FlowGateway implements FlowPort {
                 end(true);
             }
             if (message instanceof FlowProtocol.Failed failed
-                    && failed.error().state() == SqlState.CANNOT_CONNECT_NOW) {
+                    && KvPort.isUnavailable(failed.error())) {
                 findLeaseholders();
             }
             hand();

@@ -45,6 +45,8 @@ import java.util.function.Consumer;
  * its result is there, so that both delay what follows.
  */
 public final class SessionActor extends AbstractBehavior<SessionProtocol.Command> {
+    private static final String SHUTDOWN = "57P01";
+
     private static final Setting<String> DISTSQL =
             Setting.word(SettingNames.DISTSQL, SettingScope.APPLICATION);
     private static final Setting<ByteSize> WORKMEM =
@@ -219,7 +221,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** Starts what waits, as long as nothing runs; ends when draining and nothing is open. */
     private Behavior<SessionProtocol.Command> proceed() {
         while (true) {
-            boolean isAtRest = session.isAtRest();
+            boolean isAtRest = session.isAtRest() && !kv.isCommitting();
             StatementQueue.Next next = queue.next(session.isBusy(), isAtRest);
             if (next instanceof StatementQueue.Begin begin) {
                 start(begin.statement());
@@ -228,7 +230,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 Invariant.check(
                         !session.isBusy() && session.state() == SessionState.IDLE,
                         () -> client.name() + ": a draining session ends itself in a transaction");
-                return onEnd(new SessionProtocol.End("57P01", "server is shutting down"));
+                return onEnd(new SessionProtocol.End(SHUTDOWN, "server is shutting down"));
             } else {
                 return this;
             }
@@ -293,7 +295,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         client.events()
                 .tell(new SessionProtocol.Closed(
                         end.sqlState(), end.message(), queue.lastBegunRequestId()));
-        return end(end.sqlState());
+        boolean hasGivenUpCommit = !session.isBusy() && kv.isCommitting();
+        Behavior<SessionProtocol.Command> stopped = end(end.sqlState());
+        // The limit of a drain waits for nothing.
+        return hasGivenUpCommit && !end.sqlState().equals(SHUTDOWN) ? lingering(stopped) : stopped;
     }
 
     /**
@@ -306,14 +311,20 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
             return stopped;
         }
         session.cancel();
+        return lingering(stopped);
+    }
+
+    /** Takes answers until none is missing, or the limit of a drain; its own timers end nothing. */
+    private Behavior<SessionProtocol.Command> lingering(Behavior<SessionProtocol.Command> stopped) {
         return Behaviors.receiveMessage(message -> {
             if (message instanceof SessionProtocol.KvAnswered answered) {
                 kv.onAnswer(answered.answer());
             } else if (message instanceof SessionProtocol.CoordinatorAnswered answered) {
                 coordinator.onAnswer(answered.answer());
             }
-            boolean isOver = message instanceof SessionProtocol.End
-                    || kv.outstanding() == 0 && !coordinator.isAsking();
+            boolean isOver =
+                    message instanceof SessionProtocol.End end && end.sqlState().equals(SHUTDOWN)
+                            || kv.outstanding() == 0 && !coordinator.isAsking();
             return isOver ? stopped : Behaviors.same();
         });
     }

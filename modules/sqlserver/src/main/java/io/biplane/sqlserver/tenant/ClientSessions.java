@@ -219,7 +219,7 @@ final class ClientSessions {
     private boolean isTurnedAway(ConnectProtocol.ToServer request) {
         boolean isDraining = isRefusing.getAsBoolean();
         if (isDraining) {
-            refuse(request, "57P01", "server is not accepting clients, try another node");
+            request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
         }
         return isDraining;
     }

@@ -276,6 +276,9 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
                                 .onFailure(TenantServer.TenantFailure.class, FAILS_AS_ASKED),
                         tenant.name());
         getContext().watch(server);
+        if (routes.current().isDraining(tenant.name())) {
+            routes.set(routes.current().withDraining(tenant.name(), false));
+        }
         entries.put(tenant.id(), new Entry(tenant, server));
     }
 
@@ -293,6 +296,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
 
     private void drain(Entry entry) {
         entry.isGoing = true;
+        routes.set(routes.current().withDraining(entry.tenant.name(), true));
         entry.server.tell(TenantServerProtocol.Drain.INSTANCE);
     }
 
@@ -394,7 +398,6 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
 
     private Behavior<Command> onDrainTenants() {
         isDraining = true;
-        routes.set(routes.current().draining());
         for (Entry entry : entries.values()) {
             if (!entry.tenant.id().isSystem() && !entry.isGoing) {
                 drain(entry);

@@ -36,6 +36,8 @@ import java.util.function.Supplier;
  * {@link #onAnswer}.
  */
 public final class KvPort implements KvConnection {
+    private static final String UNAVAILABLE = "replica unavailable: ";
+
     private final Setup setup;
     private final ActorRef<BatchAnswer> answers;
     private final TreeMap<Long, Promise<BatchReply>> pending = new TreeMap<>();
@@ -80,6 +82,11 @@ public final class KvPort implements KvConnection {
         return new OptimisticTransaction(this, options);
     }
 
+    @Override
+    public Timestamp uncertainTo() {
+        return setup.clock().peek().plusNanos(setup.maxOffsetNanos());
+    }
+
     /** Reads by the state of a transaction that lives elsewhere, or will adopt them. */
     public LeafTransaction leaf(LeafState state) {
         return new LeafReads(this, state);
@@ -117,14 +124,14 @@ public final class KvPort implements KvConnection {
     }
 
     /** Writes at a time the leaseholder chooses, if that is below {@code deadline}. */
-    Promise<BatchReply> sendUntil(List<KvRequest> requests, Timestamp deadline) {
+    Promise<BatchReply> sendUntil(TxnId id, List<KvRequest> requests, Timestamp deadline) {
         return send(new BatchRequest(
-                setup.tenant(),
-                setup.ids().nextTxn(),
-                Timestamp.ZERO,
-                Timestamp.ZERO,
-                requests,
-                deadline));
+                setup.tenant(), id, Timestamp.ZERO, Timestamp.ZERO, requests, deadline));
+    }
+
+    /** A batch is not sent again. It is answered all the same. */
+    void stopRepeating(TxnId batch) {
+        setup.client().tell(new KvClient.StopRepeating(batch));
     }
 
     /** A commit has begun for which schema changes wait, be it only to check its tables yet. */
@@ -188,8 +195,7 @@ public final class KvPort implements KvConnection {
                     refused.message());
         }
         if (reply instanceof BatchReply.Unavailable unavailable) {
-            return SqlError.of(
-                    SqlState.CANNOT_CONNECT_NOW, "replica unavailable: " + unavailable.reason());
+            return SqlError.of(SqlState.UNCATEGORIZED, UNAVAILABLE + unavailable.reason());
         }
         if (reply instanceof BatchReply.ClockUntrusted untrusted) {
             return SqlError.of(SqlState.UNCATEGORIZED, untrusted.message());
@@ -209,6 +215,14 @@ public final class KvPort implements KvConnection {
             return retry("condition failed at " + failed.key());
         }
         throw new io.biplane.base.invariant.InvariantViolation("unexpected reply " + reply);
+    }
+
+    /**
+     * Whether an error says that a range did not serve. It has no code of its own. Source:
+     * CockroachDB {@code pgerror.ComputeDefaultCode}.
+     */
+    public static boolean isUnavailable(SqlError error) {
+        return error.state() == SqlState.UNCATEGORIZED && error.message().startsWith(UNAVAILABLE);
     }
 
     private static SqlError retry(String cause) {

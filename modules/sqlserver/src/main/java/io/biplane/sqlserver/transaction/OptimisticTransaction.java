@@ -7,6 +7,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.TxnId;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -37,19 +38,35 @@ final class OptimisticTransaction implements KvTransaction {
     private final WriteBuffer writes = new WriteBuffer();
     private final List<Span> readSpans = new ArrayList<>();
     private final TreeMap<Key, Long> guards = new TreeMap<>();
+    /** Versions of the descriptors that it has read by. */
+    private final TreeMap<Key, Long> readBy = new TreeMap<>();
+
     private Snapshot snapshot = Snapshot.NOT_CHOSEN;
 
-    /** The first read while the leaseholder chooses the instant; reads that follow wait for it. */
-    private Optional<Promise<List<KvResponse>>> choosing = Optional.empty();
+    /** The first read, or a refresh, while it settles the instant; other reads wait for it. */
+    private Optional<Promise<?>> choosing = Optional.empty();
 
-    /** Whether it was committed or rolled back; no call may follow. */
-    private boolean isEnded;
+    private Stage stage = Unsent.OPEN;
+
+    /** How far it has come. */
+    private sealed interface Stage {}
+
+    private enum Unsent implements Stage {
+        OPEN,
+        /** Committed or rolled back; no call may follow but {@link #giveUp}. */
+        ENDED,
+        /** Nobody waits for its commit any more. */
+        GIVEN_UP
+    }
+
+    /** Its writes have left as that batch. */
+    private record Sent(TxnId batch) implements Stage {}
 
     /**
      * What the reads see.
      *
      * @param readAt instant of all reads; {@link Timestamp#ZERO} until the first read has it
-     * @param uncertainTo end of doubt about the order of others' writes, fixed at the first read
+     * @param uncertainTo end of doubt about the order of others' writes; a refresh keeps it
      */
     private record Snapshot(Timestamp readAt, Timestamp uncertainTo) {
         static final Snapshot NOT_CHOSEN = new Snapshot(Timestamp.ZERO, Timestamp.ZERO);
@@ -113,22 +130,70 @@ final class OptimisticTransaction implements KvTransaction {
     /**
      * Reads at this transaction's instant. The first read leaves the choice to the leaseholder, or
      * to the client when it spans ranges: what is newest there is right, and the client settles
-     * what is in doubt. Reads that follow see the same instant; something newer that may have been
-     * there before them cannot be settled any more.
+     * what is in doubt. Reads that follow see the same instant, until one meets something newer
+     * that may have been there before them.
      */
     private Promise<List<KvResponse>> read(List<KvRequest> requests) {
         if (choosing.isPresent()) {
             return choosing.get().flatMap(chosen -> read(requests));
         }
         if (snapshot.isChosen()) {
-            return port.send(requests, snapshot.readAt(), snapshot.uncertainTo())
-                    .map(this::responses);
+            Snapshot sent = snapshot;
+            return port.send(requests, sent.readAt(), sent.uncertainTo())
+                    .flatMap(reply -> onRead(requests, sent, reply));
         }
-        Timestamp doubtEnd = port.setup().clock().peek().plusNanos(port.setup().maxOffsetNanos());
+        Timestamp doubtEnd = options.uncertainTo().orElseGet(port::uncertainTo);
         Promise<List<KvResponse>> read =
                 port.send(requests).map(reply -> onFirstRead(reply, doubtEnd));
         choosing = Optional.of(read);
         return read;
+    }
+
+    private Promise<List<KvResponse>> onRead(
+            List<KvRequest> requests, Snapshot sent, BatchReply reply) {
+        if (stage == Unsent.OPEN && (choosing.isPresent() || !sent.equals(snapshot))) {
+            return read(requests); // the refresh of another read has not covered this one
+        }
+        if (stage == Unsent.OPEN && reply instanceof BatchReply.Uncertain uncertain) {
+            return refresh(uncertain).flatMap(moved -> read(requests));
+        }
+        return Promise.ready(responses(reply));
+    }
+
+    /**
+     * Moves the instant up to a value in doubt, if all that has been read is still so. Source:
+     * CockroachDB {@code txnSpanRefresher}.
+     */
+    private Promise<Snapshot> refresh(BatchReply.Uncertain uncertain) {
+        Snapshot next = new Snapshot(uncertain.at(), snapshot.uncertainTo());
+        if (readSpans.isEmpty()) {
+            snapshot = next;
+            return Promise.ready(next);
+        }
+        Promise<Optional<Key>> checked = port.send(refreshes(), next.readAt(), next.readAt())
+                .map(reply ->
+                        responses(reply instanceof BatchReply.RefreshFailed ? uncertain : reply))
+                // An index or a table that is gone never changes.
+                .flatMap(unchanged -> check(readBy, leasedVersions()));
+        checked.onComplete(outcome -> choosing = Optional.empty());
+        Promise<Snapshot> moved = checked.map(changed -> {
+            if (changed.isPresent()) {
+                throw new SqlException(KvPort.errorOf(uncertain));
+            }
+            snapshot = next;
+            return next;
+        });
+        choosing = Optional.of(moved);
+        return moved;
+    }
+
+    /** Requests that fail if anything that was read has changed since. */
+    private List<KvRequest> refreshes() {
+        List<KvRequest> requests = new ArrayList<>();
+        for (Span span : readSpans) {
+            requests.add(new KvRequest.Refresh(span, snapshot.readAt()));
+        }
+        return requests;
     }
 
     private List<KvResponse> onFirstRead(BatchReply reply, Timestamp doubtEnd) {
@@ -183,19 +248,30 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public void readsBy(Key key, long version) {
+        readBy.putIfAbsent(key, version);
+    }
+
+    private SortedMap<Key, Long> leasedVersions() {
+        return port.setup()
+                .leases()
+                .held()
+                .map(Lease::versions)
+                .orElse(Collections.emptySortedMap());
+    }
+
+    @Override
     public Promise<CommitResult> commit() {
         checkOpen();
-        isEnded = true;
+        stage = Unsent.ENDED;
         if (writes.insertClash().isPresent()) {
             return Promise.ready(new CommitResult.KeyExists(writes.insertClash().get()));
         }
+        if (guards.isEmpty() || writes.isEmpty()) {
+            return commitBy(new Lease(Timestamp.MAX, leasedVersions()), () -> {});
+        }
         DescriptorLeases leases = port.setup().leases();
         Optional<Lease> held = leases.held();
-        if (guards.isEmpty() || writes.isEmpty()) {
-            SortedMap<Key, Long> versions =
-                    held.map(Lease::versions).orElse(Collections.emptySortedMap());
-            return commitBy(new Lease(Timestamp.MAX, versions), () -> {});
-        }
         return (held.isPresent() ? Promise.ready(held) : leases.acquire(port))
                 .flatMap(lease -> lease.isPresent()
                         ? commitBy(lease.get(), leases.use(lease.get(), guards))
@@ -204,7 +280,7 @@ final class OptimisticTransaction implements KvTransaction {
 
     /** @param known is run unless writes may still take effect */
     private Promise<CommitResult> commitBy(Lease lease, Runnable known) {
-        Promise<CommitResult> result = checkGuards(lease.versions()).flatMap(failed -> {
+        Promise<CommitResult> result = check(guards, lease.versions()).flatMap(failed -> {
             if (failed.isPresent()) {
                 return Promise.ready(new CommitResult.GuardFailed(failed.get()));
             }
@@ -229,18 +305,19 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     /** The first guard that does not hold. Leased versions are compared here, others are read. */
-    private Promise<Optional<Key>> checkGuards(SortedMap<Key, Long> leased) {
+    private Promise<Optional<Key>> check(SortedMap<Key, Long> wanted, SortedMap<Key, Long> leased) {
         List<Key> unleased = new ArrayList<>();
-        for (Map.Entry<Key, Long> guard : guards.entrySet()) {
+        for (Map.Entry<Key, Long> guard : wanted.entrySet()) {
             boolean holds = guard.getValue().equals(leased.get(guard.getKey()));
             if (!holds && !isWritten(guard.getKey(), guard.getValue())) {
                 unleased.add(guard.getKey());
             }
         }
-        return firstBroken(unleased, 0);
+        return firstBroken(wanted, unleased, 0);
     }
 
-    private Promise<Optional<Key>> firstBroken(List<Key> keys, int index) {
+    private Promise<Optional<Key>> firstBroken(
+            SortedMap<Key, Long> wanted, List<Key> keys, int index) {
         if (index == keys.size()) {
             return Promise.ready(Optional.empty());
         }
@@ -251,8 +328,8 @@ final class OptimisticTransaction implements KvTransaction {
             }
             Optional<byte[]> value = ((KvResponse.Value) ok.responses().get(0)).value();
             boolean holds =
-                    value.isPresent() && DescriptorCodec.version(value.get()) == guards.get(key);
-            return holds ? firstBroken(keys, index + 1) : Promise.ready(Optional.of(key));
+                    value.isPresent() && DescriptorCodec.version(value.get()) == wanted.get(key);
+            return holds ? firstBroken(wanted, keys, index + 1) : Promise.ready(Optional.of(key));
         });
     }
 
@@ -267,12 +344,14 @@ final class OptimisticTransaction implements KvTransaction {
         if (refusal.isPresent()) {
             return Promise.ready(new CommitResult.Refused(refusal.get()));
         }
-        List<KvRequest> requests = new ArrayList<>();
-        for (Span span : readSpans) {
-            requests.add(new KvRequest.Refresh(span, snapshot.readAt()));
+        if (stage == Unsent.GIVEN_UP) {
+            return Promise.ready(new CommitResult.Conflict("the commit was given up"));
         }
+        List<KvRequest> requests = refreshes();
         requests.addAll(writes.requests());
-        return port.sendUntil(requests, deadline).map(this::onCommitted);
+        TxnId batch = port.setup().ids().nextTxn();
+        stage = new Sent(batch);
+        return port.sendUntil(batch, requests, deadline).map(this::onCommitted);
     }
 
     private CommitResult onCommitted(BatchReply reply) {
@@ -296,8 +375,16 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public void giveUp() {
+        if (stage instanceof Sent sent) {
+            port.stopRepeating(sent.batch());
+        }
+        stage = Unsent.GIVEN_UP;
+    }
+
+    @Override
     public void rollback() {
-        isEnded = true;
+        stage = Unsent.ENDED;
     }
 
     /**
@@ -314,7 +401,8 @@ final class OptimisticTransaction implements KvTransaction {
             return Optional.of(new LeafState(snapshot.readAt(), snapshot.uncertainTo()));
         }
         Timestamp now = port.setup().clock().now();
-        return Optional.of(new LeafState(now, now.plusNanos(port.setup().maxOffsetNanos())));
+        Timestamp doubtEnd = options.uncertainTo().orElseGet(port::uncertainTo);
+        return Optional.of(new LeafState(now, doubtEnd.max(now)));
     }
 
     @Override
@@ -330,6 +418,7 @@ final class OptimisticTransaction implements KvTransaction {
 
     private void checkOpen() {
         Invariant.check(
-                !isEnded, () -> "a call on an ended transaction, attempt " + options.attempt());
+                stage == Unsent.OPEN,
+                () -> "a call on an ended transaction, attempt " + options.attempt());
     }
 }

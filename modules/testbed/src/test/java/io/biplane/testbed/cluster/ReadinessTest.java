@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kvserver.liveness.Membership;
+import io.biplane.node.drain.DrainOptions;
+import io.biplane.sqlserver.connect.ConnectProtocol;
 
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,62 @@ class ReadinessTest {
             assertThat(test.cluster.status())
                     .extracting(NodeStatus::state)
                     .containsExactly("live", "live", "live", "decommissioning");
+        }
+    }
+
+    private static ClusterConfig unreadyForFiveSeconds() {
+        return ClusterConfig.of(3, TestCluster.V25_4)
+                .with(VirtualClusterConfig.of("main", 1)
+                        .with("server.shutdown.initial_wait", "5s"));
+    }
+
+    @Test
+    void when_aServiceIsBeingStopped_then_itsServersAreUnreadyUntilItIsStartedAgain() {
+        try (TestCluster test = TestCluster.up(unreadyForFiveSeconds())) {
+            TestClient operator = test.client("c1");
+            operator.connect("n1", "system");
+            operator.send("ALTER VIRTUAL CLUSTER main STOP SERVICE");
+            test.runFor(2);
+            assertThat(test.changes("tenant.stopped")).isEmpty();
+            TestClient balancer = test.client("c2");
+            assertThat(balancer.health("n2", "main").status()).isEqualTo(503);
+            assertThat(balancer.health("n2", "system").status()).isEqualTo(200);
+            test.runUntil(() -> !operator.replies.isEmpty(), 30);
+            operator.execute("ALTER VIRTUAL CLUSTER main START SERVICE SHARED");
+            test.runFor(3);
+            assertThat(balancer.health("n2", "main").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void when_aNodeDrains_then_theSystemIsReadyUntilItsOwnServerDrains() {
+        try (TestCluster test = TestCluster.up(unreadyForFiveSeconds())) {
+            TestClient client = test.client("c1");
+            test.cluster.node("n3").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runFor(2);
+            assertThat(client.health("n3", "main").reason()).isEqualTo("node is shutting down");
+            assertThat(client.health("n3", "system").status()).isEqualTo(200);
+            test.runUntil(() -> !test.changes("drain.done").isEmpty(), 30);
+            assertThat(client.health("n3", "system").reason()).isEqualTo("node is shutting down");
+            assertThat(client.connect("n3", "system")).isEqualTo(ConnectProtocol.Refused.DRAINING);
+        }
+    }
+
+    @Test
+    void when_aNodeHasDrained_then_clientsOfTheDefaultTargetWaitInVainUntilOneDeadline() {
+        try (TestCluster test = TestCluster.up(unreadyForFiveSeconds())) {
+            test.cluster.node("n3").drain(DrainOptions.DEFAULT, outcome -> {});
+            test.runUntil(() -> !test.changes("drain.done").isEmpty(), 30);
+            TestClient first = test.client("c1");
+            TestClient second = test.client("c2");
+            long begunAtNanos = test.sim.nowNanos();
+            first.dial("n3", "main", "root");
+            test.runFor(6);
+            assertThat(second.connect("n3", "main"))
+                    .isInstanceOfSatisfying(
+                            ConnectProtocol.Refused.class,
+                            refused -> assertThat(refused.sqlState()).isEqualTo("08000"));
+            assertThat((test.sim.nowNanos() - begunAtNanos) / 1e9).isBetween(10.0, 10.1);
         }
     }
 }

@@ -123,9 +123,14 @@ final class TestClient {
 
     ConnectProtocol.ConnectReply connect(String node, String virtualCluster, String user) {
         int before = connects.size();
-        system.tell(new Dial(node, virtualCluster, user));
+        dial(node, virtualCluster, user);
         runUntil(() -> connects.size() > before, 30);
         return connects.get(before);
+    }
+
+    /** Asks for a connection without waiting. */
+    void dial(String node, String virtualCluster, String user) {
+        system.tell(new Dial(node, virtualCluster, user));
     }
 
     /** Sends a statement without waiting. */
