@@ -97,6 +97,11 @@ final class FailureText {
             TestPlan plan, TrialResult failed, Part part, List<String> about, Path folder) {
         StringBuilder text = new StringBuilder(replay(plan.test(), failed.seed(), part));
         text.append("\nseed ").append(failed.seed()).append(": ").append(failed.kind());
+        List<String> drawn =
+                plan.test().isWithoutClusters() ? List.of() : plan.file().drawnBy(failed.seed());
+        if (!drawn.isEmpty()) {
+            text.append("\nthe swarm has drawn ").append(String.join(", ", drawn));
+        }
         about.forEach(line -> text.append("\n").append(line));
         text.append("\n").append(failed.detail());
         failed.run()

@@ -7,6 +7,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.KeyPath;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.runner.own.OwnClass;
 
 import java.io.IOException;
@@ -33,14 +34,14 @@ import java.util.stream.Stream;
  * @param ownClasses its workloads and checkers that are the test's own
  * @param hasStory whether it goes on to a horizon of its own
  * @param sometimes what has to happen with one seed at least, by variant; the file has it no more
- * @param bounds a claim for each that it was judged; a seed of a swarm leaves one out with its step
+ * @param swarmed the file's variants as they are written, if each seed draws from them; else none
  */
 record TestScenario(
         ScenarioFile file,
         List<Class<?>> ownClasses,
         boolean hasStory,
         Map<String, List<Coverage>> sometimes,
-        List<String> bounds) {
+        List<io.biplane.scenario.model.Scenario> swarmed) {
     /** What a test without a file has. */
     private static final String DEFAULT = """
             scenario: %s
@@ -88,6 +89,24 @@ record TestScenario(
 
     List<Coverage> sometimes(String variant) {
         return sometimes.getOrDefault(variant, List.of());
+    }
+
+    /** A claim for each that it was judged; a seed of a swarm leaves one out with its step. */
+    List<String> bounds() {
+        return swarmed.stream()
+                .flatMap(one ->
+                        one.thresholds().stream().map(bound -> Trial.judged(bound, one.variant())))
+                .toList();
+    }
+
+    /** The steps that seeds of a swarm draw from. */
+    Stream<TimelineStep> swarmedSteps() {
+        return swarmed.stream().flatMap(one -> one.timeline().stream());
+    }
+
+    /** Whether steps are left out by the seeds of a swarm, and by nobody else. */
+    boolean onlySwarmOmits() {
+        return !swarmed.isEmpty() && swarmed.get(0).omitted().steps() == 0;
     }
 
     /** Puts annotations together. */
@@ -236,7 +255,7 @@ record TestScenario(
                         own,
                         !path.isEmpty(),
                         sometimes,
-                        isSwarming ? bounds(file.withoutAsWritten()) : List.of());
+                        isSwarming ? file.withoutAsWritten().scenarios(file.seed()) : List.of());
             } catch (InvalidScenario invalid) {
                 throw TestPlan.refused(
                         test,
@@ -256,13 +275,6 @@ record TestScenario(
                                 "@Clients names " + unused.getSimpleName()
                                         + ", and another annotation sets what takes its place: name it there too, or take it off");
                     });
-        }
-
-        private static List<String> bounds(ScenarioFile file) throws InvalidScenario {
-            return file.scenarios(file.seed()).stream()
-                    .flatMap(one -> one.thresholds().stream()
-                            .map(bound -> Trial.judged(bound, one.variant())))
-                    .toList();
         }
 
         private String text() {

@@ -147,9 +147,10 @@ final class Trial {
         RunHeader header = header(file, seed, part);
         folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
         Iterator<Scenario> variants = header.scenarios().iterator();
-        List<TimelineStep> written = (part.isWhole() ? header : header(plan.file(), seed, part))
-                .first()
-                .timeline();
+        RunHeader whole = part.isWhole() ? header : header(plan.file(), seed, part);
+        List<TimelineStep> written = Stream.concat(
+                        whole.first().timeline().stream(), plan.scenario().swarmedSteps())
+                .toList();
         Supplier<Run> next = () -> untilOneThrows(
                 variants,
                 request(header, folder),
@@ -236,10 +237,11 @@ final class Trial {
     /** Else a test would find that what never takes place does no harm. */
     private void claimSteps(Scenario scenario, VariantResult result, TestTrace trace) {
         String with = with(result.variant().label());
+        // What a step waits for may be left out; if by a swarm, another seed has to have it.
+        boolean isOwed = scenario.omitted().steps() == 0 || plan.scenario().onlySwarmOmits();
         for (StepOutcome step : result.findings().steps()) {
             boolean hasFired = step.ending() != StepOutcome.Ending.NEVER_FIRED;
-            // What it waits for may be left out.
-            if (!step.isDrawn() && (hasFired || scenario.omitted().steps() == 0)) {
+            if (!step.isDrawn() && (hasFired || isOwed)) {
                 claims.add("step " + step.group() + " fired" + with, hasFired);
             }
         }

@@ -44,6 +44,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 class VerdictsTest {
     private static final String FILE = "now-and-then.yaml";
 
+    /** A timeline without its last bracket. */
+    private static final String PAUSES = "timeline=[{ at: 100ms, id: a, pause: n1, for: 1s },"
+            + " { at: 200ms, id: b, pause: n2, for: 1s }, { at: 1500ms, id: c, pause: n3, for: 10ms },"
+            + " { at: 1600ms, id: d, pause: n1, for: 10ms }";
+
     @TempDir
     Path folder;
 
@@ -140,6 +145,52 @@ class VerdictsTest {
                 value = FILE,
                 set = {"expect={}", "timeline=[{ when: dead(n3), id: late, mark: m }]"})
         void never_fired() {}
+
+        /** Seed 1 omits that step, seed 2 others. */
+        @BiplaneTest(seeds = 2)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", PAUSES + ", { when: dead(n3), id: late, kill: n1 }]"})
+        @Swarm
+        void never_fired_in_a_swarm() {}
+
+        @BiplaneTest(seeds = 2)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", PAUSES + "]"})
+        @Swarm
+        void heals_what_is_omitted(Chaos chaos, SimClock clock) {
+            clock.run("500ms");
+            List.of("a", "b", "c", "d").forEach(step -> chaos.inject("heal: " + step));
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", PAUSES + "]"})
+        @Swarm
+        void heals_what_is_not_there(Chaos chaos) {
+            chaos.inject("heal: e");
+        }
+
+        /** A seed that omits the first pause has something to compare with. */
+        @BiplaneTest(seeds = 4)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "expect={ overall: { kv.p99: < 9000x before } }",
+                    "warmup=500ms",
+                    "timeline=[{ at: 200ms, pause: n1, for: 1s }, { at: 2s, pause: n2, for: 10ms }]"
+                })
+        @Swarm
+        void step_within_the_warm_up() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(FILE)
+        void upgrade_behind_the_horizon(Chaos chaos, SimClock clock) {
+            clock.run("3s");
+            chaos.inject("upgrade_binary: { node: n1, version: \"25.4\" }");
+        }
 
         @BiplaneTest(seeds = 1)
         @Scenario(
@@ -341,6 +392,11 @@ class VerdictsTest {
             nothing_to_judge      | vacuous: with none of 1 seeds there was something to judge 'kv.span.p99
             behind_the_horizon    | no client would meet 'kill': they have stopped at the scenario's horizon of 3s
             never_fired           | vacuous: with none of 1 seeds step late fired
+            never_fired_in_a_swarm | vacuous: with none of 2 seeds step late fired
+            heals_what_is_not_there | called 'e'
+            heals_what_is_not_there | the swarm has drawn
+            step_within_the_warm_up | the first step fired before the warm-up was over
+            upgrade_behind_the_horizon | no client would meet 'upgrade_binary'
             never_answered        | there was an answer to judge step ask by
             fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
             stop_under_way        | strict fault-1: cut off
@@ -375,6 +431,12 @@ class VerdictsTest {
     @Test
     void what_a_file_wants_sometimes_need_not_happen_with_each_seed() {
         assertThat(launch("now_and_then").lines()).containsExactly("successful seeds 1 to 4");
+    }
+
+    @Test
+    void a_test_may_heal_a_step_that_its_seed_omits() {
+        assertThat(launch("heals_what_is_omitted").lines())
+                .containsExactly("successful seeds 1 to 2");
     }
 
     @Test

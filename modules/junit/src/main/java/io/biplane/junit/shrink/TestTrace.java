@@ -33,7 +33,7 @@ public final class TestTrace {
      * Of one run.
      *
      * @param part what takes place
-     * @param written the file's steps, also those that the part leaves out
+     * @param written the file's steps, also those that a swarm or the part leaves out
      * @param limitNanos beyond which the test lets no time pass, whatever the part says
      */
     public TestTrace(Part part, List<TimelineStep> written, long limitNanos) {
@@ -42,6 +42,11 @@ public final class TestTrace {
                 .flatMap(step -> Stream.of(step.id(), step.group()))
                 .collect(Collectors.toCollection(TreeSet::new));
         this.part = part;
+    }
+
+    /** Whether the file has a step of that name, be it left out of this run. */
+    public boolean isWritten(String name) {
+        return written.contains(name);
     }
 
     /** When the test is cut short, since the run's zero. */

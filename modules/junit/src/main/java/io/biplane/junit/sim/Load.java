@@ -23,10 +23,16 @@ public interface Load {
     /** 99th percentile of the time from when an operation was due to its answer. */
     Duration p99();
 
-    /** The longest wait for an answer. */
+    /**
+     * The longest wait for an answer. Clients give up after their load's {@code timeout}, so a
+     * bound above that always holds; likewise for {@link #p99}.
+     */
     Duration slowest();
 
-    /** The longest time in which operations waited or failed, and none ended well. */
+    /**
+     * The longest time in which operations waited or failed, and none ended well. Of an outage that
+     * outlasts the load it is the part that clients have met.
+     */
     Duration unavailable();
 
     /** The same of what was due from an instant on, such as an earlier {@link SimClock#now}. */

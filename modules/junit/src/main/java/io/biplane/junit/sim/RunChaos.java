@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
+import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -35,8 +36,14 @@ final class RunChaos implements Chaos {
         RunningTest test = RunningTest.here();
         String id = test.trace().nextStep();
         Optional<String> typed = test.trace().typed(id, step);
-        if (typed.isEmpty()) {
-            read(test, id, step);
+        boolean healsNothing = StepReader.healedBy(step)
+                .filter(name -> test.trace().isWritten(name)
+                        && test.run().scenario().steps(name).isEmpty())
+                .isPresent();
+        if (typed.isEmpty() || healsNothing) {
+            if (!healsNothing) {
+                read(test, id, step);
+            }
             test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
             return LeftOut.INSTANCE;
         }
@@ -63,7 +70,7 @@ final class RunChaos implements Chaos {
 
     /** Else a test could find that clients have not noticed. */
     private static void refuseWhatNobodyFeels(RunningTest test, TimelineStep step) {
-        if (step.verb().facts().fault()) {
+        if (step.disturbs()) {
             RunLoad.endBefore(test.nowNanos(), test.run().scenario().loads()).ifPresent(end -> {
                 throw RunningTest.mistake(new TestMistake("no client would meet '"
                         + step.verb().name() + "': they have stopped at " + end));

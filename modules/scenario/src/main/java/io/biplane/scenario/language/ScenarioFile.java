@@ -240,6 +240,19 @@ public final class ScenarioFile {
                 .orElse(written);
     }
 
+    /**
+     * The conditions that a seed of a swarm draws, and the steps that it omits, as
+     * {@code version=24.1}; none if this file is not {@link #swarming}.
+     */
+    public List<String> drawnBy(long runSeed) {
+        return drawing.stream()
+                .flatMap(some -> some.of(tree, runSeed).stream())
+                .filter(change -> !change.path().keys().get(0).equals(ScenarioKeys.TIMELINE.name()))
+                .map(change -> String.join(".", change.path().keys()) + "="
+                        + TreeWriter.flow(change.value()))
+                .toList();
+    }
+
     /** Path as the user gave it. */
     public String file() {
         return file;

@@ -96,21 +96,25 @@ public final class StepReader {
      * @throws InvalidScenario with what is wrong with it
      */
     public TimelineStep read(String id, long atNanos, String typed) throws InvalidScenario {
-        String bare = typed.strip().replaceFirst("^\\{(.*)}$", "$1").strip();
-        Matcher heal = HEAL.matcher(bare);
-        if (heal.matches()
-                && run.timeline().stream().anyMatch(step -> step.isCalled(heal.group(1)))) {
+        Optional<String> healed = healedBy(typed)
+                .filter(name -> run.timeline().stream().anyMatch(step -> step.isCalled(name)));
+        if (healed.isPresent()) {
             // The steps of the scenario are not among those that it is read behind.
             TimelineStep all = append(id, atNanos, "heal");
             return new TimelineStep(
-                    id,
-                    id,
-                    all.trigger(),
-                    new Remedy.Heal(Optional.of(heal.group(1))),
-                    all.forNanos(),
-                    all.position());
+                    id, id, all.trigger(), new Remedy.Heal(healed), all.forNanos(), all.position());
         }
-        return append(id, atNanos, bare);
+        return append(id, atNanos, bare(typed));
+    }
+
+    /** The name of the step that a typed one heals; empty if it is no heal of one step. */
+    public static Optional<String> healedBy(String typed) {
+        Matcher heal = HEAL.matcher(bare(typed));
+        return heal.matches() ? Optional.of(heal.group(1)) : Optional.empty();
+    }
+
+    private static String bare(String typed) {
+        return typed.strip().replaceFirst("^\\{(.*)}$", "$1").strip();
     }
 
     private TimelineStep append(String id, long atNanos, String typed) throws InvalidScenario {

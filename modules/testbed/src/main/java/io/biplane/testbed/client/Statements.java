@@ -1,7 +1,9 @@
 package io.biplane.testbed.client;
 
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sqlserver.transaction.KvPort;
 import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayList;
@@ -98,8 +100,12 @@ public final class Statements {
     }
 
     private static boolean isTransient(StatementResult result) {
-        String code = result.error().orElseThrow().code();
-        return code.startsWith("40") || code.startsWith("57") || code.startsWith("08");
+        SqlError error = result.error().orElseThrow();
+        String code = error.code();
+        return code.startsWith("40")
+                || code.startsWith("57")
+                || code.startsWith("08")
+                || KvPort.isUnavailable(error);
     }
 
     /** Rows as people outside have them: NULL is null. */

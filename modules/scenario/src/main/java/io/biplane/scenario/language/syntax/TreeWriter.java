@@ -64,7 +64,8 @@ public final class TreeWriter {
                 || sequence.items().stream().noneMatch(item -> item instanceof Tree.Mapping);
     }
 
-    private static String flow(Tree tree) {
+    /** On one line. */
+    public static String flow(Tree tree) {
         if (tree instanceof Tree.Scalar scalar) {
             return scalar(scalar);
         }

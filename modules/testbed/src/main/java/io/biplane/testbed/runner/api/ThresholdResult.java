@@ -36,8 +36,8 @@ public record ThresholdResult(
     public static final String RUN_ENDED_FIRST = " (with those that the run's end cut off)";
 
     /**
-     * Whether it is undecided because of what clients met: an outage, refusals, or time-outs. Not
-     * so one that had nothing to judge.
+     * Whether it is undecided because of what clients met: an outage, refusals, time-outs, or a
+     * step within the warm-up. Not so one that had nothing to judge.
      */
     public boolean isInDoubt() {
         return outcome == Outcome.UNKNOWN

@@ -95,6 +95,9 @@ public final class ThresholdEvaluator {
         if (value.isEmpty()) {
             return unmeasured(threshold, named);
         }
+        if (lacksCalm(threshold)) {
+            return withoutCalm(threshold, named, value.getAsDouble());
+        }
         Outcome outcome = Outcome.UNKNOWN;
         String measured = "nothing to compare with before the first step";
         OptionalDouble compared = OptionalDouble.empty();
@@ -145,6 +148,29 @@ public final class ThresholdEvaluator {
                 outcome == Outcome.UNKNOWN
                         ? OptionalLong.empty()
                         : whereWorst(threshold, named.window()));
+    }
+
+    private boolean lacksCalm(Threshold threshold) {
+        if (!(threshold.bound() instanceof Bound.TimesBefore) || windows.lacksSteps()) {
+            return false;
+        }
+        Samples.Window calm = windows.before(threshold.metric());
+        return calm.fromNanos() >= calm.untilNanos();
+    }
+
+    /** It is in doubt: the step that has left no time before it may be the one that does harm. */
+    private static ThresholdResult withoutCalm(
+            Threshold threshold, Windows.Named named, double value) {
+        return new ThresholdResult(
+                threshold,
+                named.step(),
+                Outcome.UNKNOWN,
+                Measure.text(threshold.metric().unit(), value)
+                        + ", and nothing to compare with: the first step fired before the warm-up was over",
+                OptionalDouble.empty(),
+                named.window().fromNanos(),
+                named.window().untilNanos(),
+                OptionalLong.of(named.window().fromNanos()));
     }
 
     /** A latency has no value either if all operations were refused. */
