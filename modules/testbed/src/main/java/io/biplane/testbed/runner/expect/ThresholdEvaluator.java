@@ -95,16 +95,19 @@ public final class ThresholdEvaluator {
         if (value.isEmpty()) {
             return unmeasured(threshold, named);
         }
-        if (lacksCalm(threshold)) {
-            return withoutCalm(threshold, named, value.getAsDouble());
-        }
+        return lacksCalm(threshold)
+                ? withoutCalm(threshold, named, value.getAsDouble())
+                : judge(threshold, named, value.getAsDouble());
+    }
+
+    private ThresholdResult judge(Threshold threshold, Windows.Named named, double value) {
         Outcome outcome = Outcome.UNKNOWN;
         String measured = "nothing to compare with before the first step";
         OptionalDouble compared = OptionalDouble.empty();
         if (threshold.bound() instanceof Bound.Absolute absolute) {
-            compared = value;
-            outcome = held(absolute.comparison().holds(value.getAsDouble(), absolute.limit()));
-            measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
+            compared = OptionalDouble.of(value);
+            outcome = held(absolute.comparison().holds(value, absolute.limit()));
+            measured = Measure.text(threshold.metric().unit(), value)
                     + leftOut(threshold, named.window())
                     + passedOver(threshold)
                     + (outcome == Outcome.BROKEN
@@ -116,26 +119,25 @@ public final class ThresholdEvaluator {
         } else if (threshold.bound() instanceof Bound.TimesBefore times) {
             OptionalDouble base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
-                double ratio = value.getAsDouble() / base.getAsDouble();
+                double ratio = value / base.getAsDouble();
                 compared = OptionalDouble.of(ratio);
                 outcome = held(times.comparison().holds(ratio, times.factor()));
                 measured = String.format(
                                 Locale.ROOT,
                                 "%.2fx before (%s, was %s)",
                                 ratio,
-                                Measure.text(threshold.metric().unit(), value.getAsDouble()),
+                                Measure.text(threshold.metric().unit(), value),
                                 Measure.text(threshold.metric().unit(), base.getAsDouble()))
                         + passedOver(threshold);
-            } else if (base.isPresent() && value.getAsDouble() > 0) {
+            } else if (base.isPresent() && value > 0) {
                 // More than any multiple of nothing.
                 outcome = held(times.comparison().holds(Double.POSITIVE_INFINITY, times.factor()));
-                measured = Measure.text(threshold.metric().unit(), value.getAsDouble())
-                        + ", was 0 before";
+                measured = Measure.text(threshold.metric().unit(), value) + ", was 0 before";
             }
         }
         // It would have taken longer, by how much nobody knows.
         Optional<String> doubt = (outcome == Outcome.HELD) != isLower(threshold)
-                ? doubt(threshold, named, value.getAsDouble(), compared)
+                ? doubt(threshold, named, value, compared)
                 : Optional.empty();
         return new ThresholdResult(
                 threshold,
