@@ -103,7 +103,7 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
             refuse(request, nowhere.name());
         } else if (route == RoutingTable.Drained.INSTANCE) {
             request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
-        } else {
+        } else if (route instanceof RoutingTable.Wait) {
             waiting.add(request);
             if (!timers.isTimerActive(WAITED)) {
                 timers.startSingleTimer(WAITED, setup.defaultWait().get());
