@@ -36,16 +36,12 @@ final class RunChaos implements Chaos {
         RunningTest test = RunningTest.here();
         String id = test.trace().nextStep();
         Optional<String> typed = test.trace().typed(id, step);
-        boolean healsNothing = StepReader.healedBy(step)
-                .filter(name -> test.trace().isWritten(name)
-                        && test.run().scenario().steps(name).isEmpty())
-                .isPresent();
-        if (typed.isEmpty() || healsNothing) {
-            if (!healsNothing) {
-                read(test, id, step);
-            }
-            test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
-            return LeftOut.INSTANCE;
+        if (healsWhatIsOmitted(test, step)) {
+            return leftOut(test);
+        }
+        if (typed.isEmpty()) {
+            read(test, id, step);
+            return leftOut(test);
         }
         List<DisruptedNode> before =
                 nodes().map(SimNode::location).map(DisruptedNode::new).toList();
@@ -66,6 +62,19 @@ final class RunChaos implements Chaos {
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(read, window(read).isEmpty())
                 : new Lasting(read);
+    }
+
+    private static boolean healsWhatIsOmitted(RunningTest test, String step) {
+        return StepReader.healedBy(step)
+                .filter(test.trace()::isWritten)
+                .filter(name -> test.run().scenario().steps(name).isEmpty())
+                .isPresent();
+    }
+
+    /** It takes the time that a step would, so that the others keep theirs. */
+    private static Fault leftOut(RunningTest test) {
+        test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
+        return LeftOut.INSTANCE;
     }
 
     /** Else a test could find that clients have not noticed. */

@@ -122,8 +122,7 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
 
     private Behavior<ConnectProtocol.Command> onWaitedEnough() {
         for (ConnectProtocol.ToServer request : takeWaiting()) {
-            String name = request.virtualCluster();
-            refuse(request, name.isEmpty() ? setup.routes().current().defaultTarget() : name);
+            refuse(request, setup.routes().current().target(request.virtualCluster()));
         }
         return this;
     }

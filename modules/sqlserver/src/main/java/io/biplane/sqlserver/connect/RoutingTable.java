@@ -2,6 +2,8 @@ package io.biplane.sqlserver.connect;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.sqlserver.record.TenantRecord;
+
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -19,7 +21,7 @@ public record RoutingTable(
         SortedMap<String, ActorRef<ConnectProtocol.ToServer>> servers,
         String defaultTarget,
         SortedSet<String> draining) {
-    private static final String SYSTEM = "system";
+    private static final String SYSTEM = TenantRecord.SYSTEM.name();
 
     /** Before anything is known. */
     public static final RoutingTable EMPTY =
@@ -53,7 +55,7 @@ public record RoutingTable(
      * CockroachDB {@code shouldWaitForTenantServer}.
      */
     public Route route(String requested) {
-        String name = requested.isEmpty() ? defaultTarget : requested;
+        String name = target(requested);
         ActorRef<ConnectProtocol.ToServer> server = servers.get(name);
         if (server != null) {
             return new To(server);
@@ -62,6 +64,11 @@ public record RoutingTable(
             return Drained.INSTANCE;
         }
         return name.equals(defaultTarget) ? new Wait(name) : new Nowhere(name);
+    }
+
+    /** The virtual cluster that a name means: the default target if it is empty. */
+    public String target(String requested) {
+        return requested.isEmpty() ? defaultTarget : requested;
     }
 
     public RoutingTable with(String name, ActorRef<ConnectProtocol.ToServer> server) {
@@ -93,10 +100,10 @@ public record RoutingTable(
 
     /** Whether the server of that name has begun to drain; empty means the default target. */
     public boolean isDraining(String name) {
-        return draining.contains(name.isEmpty() ? defaultTarget : name);
+        return draining.contains(target(name));
     }
 
     public boolean serves(String name) {
-        return servers.containsKey(name.isEmpty() ? defaultTarget : name);
+        return servers.containsKey(target(name));
     }
 }

@@ -20,6 +20,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.protocol.ProtocolSession;
@@ -45,7 +46,7 @@ import java.util.function.Consumer;
  * its result is there, so that both delay what follows.
  */
 public final class SessionActor extends AbstractBehavior<SessionProtocol.Command> {
-    private static final String SHUTDOWN = "57P01";
+    private static final String SHUTDOWN = SqlState.ADMIN_SHUTDOWN.code();
 
     private static final Setting<String> DISTSQL =
             Setting.word(SettingNames.DISTSQL, SettingScope.APPLICATION);

@@ -75,6 +75,17 @@ class CancelledCommitsTest {
         assertThat(test.rows("main", "SELECT v FROM t")).containsExactly("[" + value + "]");
     }
 
+    @Test
+    void when_aCommitStillWaitsForItsDescriptorLease_then_itIsNeverSent() {
+        client.execute("BEGIN");
+        assertThat(client.execute("UPSERT INTO t VALUES (1, 7)").error()).isEmpty();
+        test.runFor(45);
+        timesOut("COMMIT");
+        regainQuorum();
+        test.runFor(20);
+        assertThat(test.rows("main", "SELECT v FROM t")).containsExactly("[0]");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void when_itsSessionEnds_then_theCommitHoldsUpNoSchemaChangeOnceItIsOver(boolean hangsUp) {
