@@ -1,6 +1,7 @@
 package io.biplane.gateway.http;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,24 +35,41 @@ sealed interface Choice {
                     ? new Shown(new View(Optional.empty(), visitor), false)
                     : new Refused(403, "the overview is for administrators of system");
         }
-        Optional<String> wanted = Stream.of(
+        Optional<String> wanted = wanted(request);
+        if (wanted.isEmpty()) {
+            return other(visitor, status, false);
+        }
+        if (!status.serves(wanted.get())) {
+            return refusal(request, wanted.get())
+                    .<Choice>map(Function.identity())
+                    .orElseGet(() -> other(visitor, status, true));
+        }
+        return visitor.maySee(wanted.get())
+                ? new Shown(new View(wanted, visitor), false)
+                : new Refused(403, "your login is none of virtual cluster " + wanted.get());
+    }
+
+    /** Empty unless a request insists on a virtual cluster that has no server on this node. */
+    static Optional<Refused> ofHealth(Request request, String node, ClusterStatus status) {
+        return wanted(request)
+                .filter(name -> !status.serves(name, node))
+                .flatMap(name -> refusal(request, name));
+    }
+
+    private static Optional<String> wanted(Request request) {
+        return Stream.of(
                         request.parameter("cluster"),
                         request.header(HEADER),
                         request.cookie(COOKIE))
                 .filter(Predicate.not(String::isEmpty))
                 .findFirst();
-        if (wanted.isEmpty()) {
-            return other(visitor, status, false);
-        }
-        if (!status.serves(wanted.get())) {
-            return request.parameter("nofallback").equals("true")
-                    ? new Refused(
-                            503, "service unavailable for target tenant (" + wanted.get() + ")")
-                    : other(visitor, status, true);
-        }
-        return visitor.maySee(wanted.get())
-                ? new Shown(new View(wanted, visitor), false)
-                : new Refused(403, "your login is none of virtual cluster " + wanted.get());
+    }
+
+    private static Optional<Refused> refusal(Request request, String unserved) {
+        return request.parameter("nofallback").equals("true")
+                ? Optional.of(new Refused(
+                        503, "service unavailable for target tenant (" + unserved + ")"))
+                : Optional.empty();
     }
 
     /** The default target, the system, or what there is for this visitor. */

@@ -117,6 +117,13 @@ record ClusterStatus(
                 .anyMatch(cluster -> cluster.name().equals(name) && cluster.isServed());
     }
 
+    /** Whether it has one on that node. */
+    boolean serves(String name, String node) {
+        return virtualClusters.stream()
+                .anyMatch(cluster ->
+                        cluster.name().equals(name) && cluster.sessions().containsKey(node));
+    }
+
     List<String> names() {
         return virtualClusters.stream().map(VirtualCluster::name).toList();
     }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  * Answers requests at one node's HTTP port.
  *
  * <pre>
- *   /health                200; with ?ready=1 503 while the node takes no clients
+ *   /health                200; with ?ready=1 503 while the node takes no clients; with
+ *                          ?cluster=…&amp;nofallback=true 503 while it has no server of that one
  *   /_status/vars          metrics as text
  *   /login                 a form; POST username and password: lets in, and leads to the console
  *   /demologin             ?username=…&amp;password=…: the same by an address
@@ -134,9 +135,12 @@ final class Routes implements HttpHandler {
 
     private void health(Request request, Reply reply) throws IOException {
         boolean asksForReadiness = request.parameters().containsKey("ready");
-        String state =
-                source.status().node(node).map(own -> own.status().state()).orElse("starting");
-        if (asksForReadiness && !state.equals("live")) {
+        ClusterStatus status = source.status();
+        String state = status.node(node).map(own -> own.status().state()).orElse("starting");
+        Optional<Choice.Refused> unserved = Choice.ofHealth(request, node, status);
+        if (unserved.isPresent()) {
+            reply.json(unserved.get().code(), Json.of("error", unserved.get().reason()));
+        } else if (asksForReadiness && !state.equals("live")) {
             reply.json(503, Json.of("error", "node is " + state));
         } else {
             reply.json(200, Json.of("node", node));

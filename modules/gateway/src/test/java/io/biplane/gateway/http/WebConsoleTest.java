@@ -99,7 +99,7 @@ class WebConsoleTest {
         try (LiveSession session = new LiveSession(plan(), endpoints, file, new Silent())) {
             String cookie = login();
             awaitFirstBeats(cookie);
-            assertThat(get("/health?ready=1", "").statusCode()).isEqualTo(200);
+            checkHealth();
             assertThat(get("/_status/vars", "").body())
                     .contains("liveness_livenodes 3\n", "ranges_unavailable 0\n")
                     .contains("sql_new_conns{tenant=\"demoapp\"} ");
@@ -266,6 +266,18 @@ class WebConsoleTest {
                 .contains("\"state\":\"unavailable\"");
         type("\\fault heal", cookie);
         awaitReadiness(port + 2, 200);
+    }
+
+    private void checkHealth() throws Exception {
+        assertThat(get("/health?ready=1", "").statusCode()).isEqualTo(200);
+        assertThat(get("/health?ready=1&cluster=demoapp&nofallback=true", "").statusCode())
+                .isEqualTo(200);
+        assertThat(get("/health?ready=1&cluster=other", "").statusCode())
+                .as("falls back")
+                .isEqualTo(200);
+        HttpResponse<String> unserved = get("/health?ready=1&cluster=other&nofallback=true", "");
+        assertThat(unserved.statusCode()).isEqualTo(503);
+        assertThat(unserved.body()).contains("service unavailable for target tenant (other)");
     }
 
     /** Nodes are not live before them, which come within a second. */
