@@ -26,4 +26,5 @@ horizon: 8s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [replicas_changed, snapshot_sent]
+  during leave: { duration: < 7s }
   overall: { kv.errors: 0, kv.max: < 1s }

@@ -30,4 +30,5 @@ horizon: 20s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [node_joined, replicas_changed, snapshot_sent]
+  during old: { duration: < 18s }
   overall: { kv.unavailable: < 10s }

@@ -24,7 +24,7 @@ timeline:
   - { at: 100ms, id: joins, add_node: n4 }
   - { after: joins, id: tears, torn_tail: [n1, n2, n3, n4] }
   - { after: joins, id: slow, slow_disk: { node: n3, sync: 50ms..150ms } }
-  - { after: joins, id: leaves, decommission: n3 }
+  - { after: joins, id: leaves, decommission: { node: n3, checks: skip } }
   - { when: event(range.replicas), wait: 300ms..1200ms, id: leaver, power_off: n3, for: 50ms }
   - { when: event(range.replicas), wait: 300ms..1200ms, id: joiner, power_off: n4, for: 50ms }
   - { at: 4s, id: back, mark: back }

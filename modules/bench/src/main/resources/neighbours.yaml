@@ -15,7 +15,7 @@ load:
 
 timeline:
   - { at: 500ms..6s, id: joins, add_node: east.n4 }
-  - { after: joins, wait: 0s..2s, id: leaves, decommission: leaseholder(east.main.kv) }
+  - { after: joins, wait: 0s..2s, id: leaves, decommission: { node: leaseholder(east.main.kv), checks: skip } }
   - { at: 500ms..15s, id: drains, stop: west.any_node, for: 100ms..3s }
   - { every: 4s..10s, between: [1s, 16s], id: dies, kill: east.any_node, for: 100ms..4s }
   - { every: 4s..10s, between: [2s, 16s], id: dark, power_off: west.any_node, for: 100ms..4s }

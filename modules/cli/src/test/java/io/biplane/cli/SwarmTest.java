@@ -579,7 +579,7 @@ class SwarmTest {
         // No other node can take the replicas: the administrator waits to the end, clients do not.
         Files.writeString(
                 file,
-                head + "  - { at: 500ms, decommission: n3 }\n"
+                head + "  - { at: 500ms, decommission: { node: n3, checks: skip } }\n"
                         + "  - { at: 2s, pause: n2, for: 100ms }\n");
         Session leaving = session("d");
         run(leaving, "--seeds", "1", "--floor=canary=0");

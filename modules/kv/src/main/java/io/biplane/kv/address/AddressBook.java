@@ -30,6 +30,7 @@ public final class AddressBook {
     private final TreeSet<NodeId> gone = new TreeSet<>();
 
     private final List<Consumer<NodeDescriptor>> listeners = new ArrayList<>();
+    private final List<Runnable> leavings = new ArrayList<>();
     /** What {@link #peers} returns; made anew when a node comes or goes. */
     private List<NodeId> peers = List.of();
 
@@ -85,7 +86,13 @@ public final class AddressBook {
     public void remove(Collection<NodeId> decommissioned) {
         if (gone.addAll(decommissioned)) {
             refresh();
+            leavings.forEach(Runnable::run);
         }
+    }
+
+    /** Those that are known to be decommissioned, in order. */
+    public List<NodeId> left() {
+        return List.copyOf(gone);
     }
 
     /** Whether the node is known to be decommissioned. */
@@ -111,6 +118,11 @@ public final class AddressBook {
     /** Calls {@code listener} with each later news. It must do no more than tell an actor. */
     public void onNews(Consumer<NodeDescriptor> listener) {
         listeners.add(listener);
+    }
+
+    /** The same whenever a node is first known to have left. */
+    public void onLeaving(Runnable listener) {
+        leavings.add(listener);
     }
 
     /** All other nodes that have not left the cluster, in order; also those that are down. */

@@ -28,7 +28,7 @@ final class Admission {
      */
     static Optional<Refused> refusal(Process from, Process self, Optional<Process> known) {
         return reason(from, self, known)
-                .map(reason -> refused(self, false, reason, from.toString()))
+                .map(reason -> refused(self, Refused.Kind.INCOMPATIBLE, reason, from.toString()))
                 .or(() -> from.says()
                         .wanted()
                         .filter(wanted -> !wanted.equals(self.says().node()))
@@ -39,7 +39,7 @@ final class Admission {
     static Refused misdirected(NodeId wanted, String from, Process self) {
         return refused(
                 self,
-                true,
+                Refused.Kind.MISDIRECTED,
                 "client requested node ID " + wanted + " doesn't match server node ID "
                         + self.says().node(),
                 from);
@@ -49,18 +49,15 @@ final class Admission {
     static Refused removed(Process from, Process self) {
         return refused(
                 self,
-                false,
+                Refused.Kind.REMOVED,
                 from.says().node() + " was permanently removed from the cluster; it is not"
                         + " allowed to rejoin the cluster",
                 from.toString());
     }
 
-    private static Refused refused(
-            Process self, boolean isMisdirected, String reason, String from) {
+    private static Refused refused(Process self, Refused.Kind kind, String reason, String from) {
         return new Refused(
-                self.says().node(),
-                isMisdirected,
-                reason + " (" + from + ", refused by " + self + ")");
+                self.says().node(), kind, reason + " (" + from + ", refused by " + self + ")");
     }
 
     private static Optional<String> reason(Process from, Process self, Optional<Process> known) {

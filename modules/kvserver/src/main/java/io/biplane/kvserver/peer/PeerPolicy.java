@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 
 /**
  * A node's process among the others. Mutable: whom it has listened to, and who refuses it. A
- * process that most of the cluster refuses is the one that is wrong, and must not go on.
+ * process that most of the cluster refuses is the one that is wrong, and must not go on; nor must
+ * one that hears that it is decommissioned.
  */
 public final class PeerPolicy implements ConnectionPolicy {
     /**
@@ -124,7 +125,8 @@ public final class PeerPolicy implements ConnectionPolicy {
         long judges = refusedBy.values().stream()
                 .filter(each -> !each.isMisdirected())
                 .count();
-        if (!refused.isMisdirected() && 2 * judges > nodes.members().size()) {
+        if (refused.isForGood()
+                || !refused.isMisdirected() && 2 * judges > nodes.members().size()) {
             outcast.accept(refused.reason());
         }
     }

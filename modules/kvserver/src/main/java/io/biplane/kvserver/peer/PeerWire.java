@@ -18,9 +18,12 @@ public final class PeerWire {
                     2,
                     Refused.class,
                     (refused, out) -> out.varint(refused.by().value())
-                            .bool(refused.isMisdirected())
+                            .varint(refused.kind().ordinal())
                             .text(refused.reason()),
-                    in -> new Refused(new NodeId(in.varint32()), in.bool(), in.text())));
+                    in -> new Refused(
+                            new NodeId(in.varint32()),
+                            in.constant(Refused.Kind.values()),
+                            in.text())));
 
     private PeerWire() {}
 

@@ -35,6 +35,7 @@ record ClockWatch(
         KvConfig config = boot.kv().settings().config();
         HybridClock clock = new HybridClock(services::wallNanos, config.maxOffsetNanos());
         AddressBook nodes = new AddressBook(process, services.transport()::send, seat.nodes());
+        nodes.remove(memory.tombstones());
         services.transport()
                 .policy(new PeerPolicy(
                         seat.cluster(),

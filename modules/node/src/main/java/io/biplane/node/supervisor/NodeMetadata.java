@@ -3,12 +3,14 @@ package io.biplane.node.supervisor;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.Disk;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.control.ControlStateCodec;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +28,7 @@ final class NodeMetadata {
     private static final String SEAT = "cluster-seat";
     private static final String VERSION = "cluster-version";
     private static final String CONTROL = "control-state";
+    private static final String TOMBSTONES = "node-tombstones";
     private static final int FORMAT = 1;
 
     private final Disk disk;
@@ -68,6 +71,30 @@ final class NodeMetadata {
     /** Remembers who is where. It may be lost with the power: others tell it again. */
     void remember(List<NodeDescriptor> nodes) {
         take(seat.orElseThrow().with(nodes));
+    }
+
+    /** The nodes that are decommissioned. Source: CockroachDB {@code nodeTombstoneStorage}. */
+    List<NodeId> tombstones() {
+        return disk.records().read(TOMBSTONES).map(NodeMetadata::readTombstones).orElse(List.of());
+    }
+
+    private static List<NodeId> readTombstones(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        in.version(FORMAT);
+        List<NodeId> nodes = new ArrayList<>();
+        for (int left = in.count(1); left > 0; left--) {
+            nodes.add(new NodeId(in.varint32()));
+        }
+        return nodes;
+    }
+
+    /** Remembers all that have left; durable with the next sync, which a heartbeat brings. */
+    void rememberLeft(List<NodeId> nodes) {
+        if (!nodes.equals(tombstones())) {
+            ByteWriter out = new ByteWriter(16).varint(FORMAT).varint(nodes.size());
+            nodes.forEach(node -> out.varint(node.value()));
+            disk.records().write(TOMBSTONES, out.toBytes());
+        }
     }
 
     ClusterVersion version() {

@@ -156,6 +156,8 @@ final class NodeParts {
                 seat.node(), address, boot.locality(), boot.binary(), startedAtNanos));
         rememberNodes();
         nodes.onNews(news -> context.getSelf().tell(SystemClusterSupervisor.NodesChanged.INSTANCE));
+        nodes.onLeaving(
+                () -> context.getSelf().tell(SystemClusterSupervisor.NodesChanged.INSTANCE));
     }
 
     /** What a node that joins now has to know. */
@@ -323,9 +325,10 @@ final class NodeParts {
         clock.settings().set(state.systemSettings());
     }
 
-    /** Others have told who is where. */
+    /** Others have told who is where, or who has left. */
     void rememberNodes() {
         memory.remember(clock.nodes().descriptors());
+        memory.rememberLeft(clock.nodes().left());
     }
 
     void markRunning() {

@@ -92,8 +92,17 @@ public sealed interface AdminVerb extends Verb {
      * {@code decommission}: takes nodes out of the cluster for good.
      *
      * @param isOfWiped whether those are meant that the machines had before their disks were wiped
+     * @param checks whether it is refused if their replicas have nowhere to go
      */
-    record Decommission(List<Target> nodes, boolean isOfWiped) implements AdminVerb {
+    record Decommission(
+            List<Target> nodes, boolean isOfWiped, Checks checks, Optional<Refusal> refusal)
+            implements AdminVerb {
+        /** As {@code --checks} of the modelled command. */
+        public enum Checks {
+            ENABLED,
+            SKIP
+        }
+
         public static final VerbFacts FACTS =
                 new VerbFacts("decommission", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);
 

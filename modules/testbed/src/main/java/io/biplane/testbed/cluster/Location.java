@@ -40,6 +40,11 @@ public final class Location {
         decommissioned.add(node);
     }
 
+    /** Whether a node that the disk has, or had, was decommissioned. */
+    public boolean hasLeft(NodeId node) {
+        return decommissioned.contains(node);
+    }
+
     /** Whether the node on that disk was not decommissioned. */
     public boolean isMember() {
         return machine.id().filter(decommissioned::contains).isEmpty();

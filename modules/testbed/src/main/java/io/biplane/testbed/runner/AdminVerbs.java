@@ -23,6 +23,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.step.DecommissionCheck;
 import io.biplane.testbed.runner.step.HandOvers;
 import io.biplane.testbed.runner.step.StepEffects;
 
@@ -53,6 +54,9 @@ final class AdminVerbs {
     private final StepEffects effects;
     private final Waiting waiting;
     private final HandOvers handOvers = new HandOvers();
+
+    /** All whose decommission has begun. */
+    private final List<Leaving> marked = new ArrayList<>();
 
     AdminVerbs(World world, TargetResolver targets, StepEffects effects, Waiting waiting) {
         this.world = world;
@@ -94,11 +98,24 @@ final class AdminVerbs {
             for (NodeId node : StepEffects.leaving(verb, machine)) {
                 all.add(new Leaving(world.clusters().of(name), node, machine.location()));
             }
+            if (!verb.isOfWiped()
+                    && machine.wipedNodes().stream()
+                            .anyMatch(node -> world.clusters().of(name).replicas(node) > 0)) {
+                firing.progress()
+                        .note(
+                                "step " + firing.step().id() + ": this is the node that " + name
+                                        + " has now; the one before its wipe still has replicas, and leaves with 'wiped: true'");
+            }
         }
         if (all.isEmpty()) {
             firing.progress().complete(); // what it does nothing to was told already
             return;
         }
+        if (isRefused(verb, all, firing)) {
+            firing.progress().complete();
+            return;
+        }
+        marked.addAll(all);
         firing.progress()
                 .awaits(StepOutcome.Ending.NO_EFFECT, "no node was marked as decommissioning");
         int[] left = {all.size()};
@@ -120,6 +137,45 @@ final class AdminVerbs {
                 waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty);
             });
         }
+    }
+
+    /** Judges the step by the checks before it. */
+    private boolean isRefused(AdminVerb.Decommission verb, List<Leaving> all, Firing firing) {
+        // What a run omits may be the node that was to join, and less of a file is nothing worse.
+        boolean isChecked = verb.checks() == AdminVerb.Decommission.Checks.ENABLED
+                && (verb.refusal().isPresent() || world.scenario().omitted().steps() == 0);
+        Optional<String> refused = all.stream()
+                .map(Leaving::cluster)
+                .distinct()
+                .filter(cluster -> isChecked)
+                .map(cluster ->
+                        new DecommissionCheck(cluster, nodes(all, cluster), nodes(marked, cluster)))
+                .flatMap(check -> check.refusal().stream())
+                .findFirst();
+        VerbExecutor.Progress progress = firing.progress();
+        refused.ifPresent(text -> progress.refused());
+        if (verb.refusal().isPresent()) {
+            boolean asWanted = refused.filter(text -> verb.refusal().get().matches("", text))
+                    .isPresent();
+            progress.check(
+                    asWanted ? Outcome.HELD : Outcome.BROKEN,
+                    firing.demand(),
+                    refused.map(text -> "refused: " + text).orElse("was not refused"));
+        } else if (refused.isPresent()) {
+            progress.check(
+                    Outcome.BROKEN,
+                    firing.demand(),
+                    "refused: " + refused.get()
+                            + " (add a node before, or wait for one with 'checks: skip')");
+        }
+        return refused.isPresent();
+    }
+
+    private static List<NodeId> nodes(List<Leaving> all, SimCluster cluster) {
+        return all.stream()
+                .filter(each -> each.cluster() == cluster)
+                .map(Leaving::node)
+                .toList();
     }
 
     private record Leaving(SimCluster cluster, NodeId node, Location location) {}

@@ -465,8 +465,7 @@ final class NodeVerbs {
         Optional<String> refused = node.refusal();
         if (refusal.isEmpty()
                 && !Availability.members(world.clusters().of(node.name())).contains(node)) {
-            refused.ifPresent(
-                    text -> progress.note(node.name() + " is decommissioned and stays down"));
+            refused.ifPresent(text -> firing.staysDown(node.name() + " is decommissioned"));
             return;
         }
         if (refused.isPresent()) {

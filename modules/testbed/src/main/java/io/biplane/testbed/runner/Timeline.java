@@ -220,10 +220,14 @@ final class Timeline {
             Verb verb = state.step.verb();
             boolean demands = verb.refusal().isPresent()
                     || verb instanceof AdminVerb.Sql sql && sql.rows().isPresent();
-            if (demands && state.firing.atNanos() >= 0 && state.completedAtNanos < 0) {
+            String name = "step " + state.step.id();
+            boolean isJudged = checks.stream()
+                    .anyMatch(check ->
+                            check.name().equals(name) && check.outcome() == Outcome.BROKEN);
+            if (demands && !isJudged && state.firing.atNanos() >= 0 && state.completedAtNanos < 0) {
                 String why = "there was no answer by the end of the run";
                 all.add(new CheckResult(
-                        "step " + state.step.id(),
+                        name,
                         CheckResult.Kind.STEP,
                         Outcome.UNKNOWN,
                         why,

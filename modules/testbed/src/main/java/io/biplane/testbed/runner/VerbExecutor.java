@@ -96,6 +96,17 @@ final class VerbExecutor {
      * @param sides names of the nodes of each of the verb's sides; none when it names no node
      */
     record Firing(TimelineStep step, List<List<String>> sides, Progress progress) {
+        /**
+         * A node does not start, and that is right; a step that is there to start it has missed.
+         */
+        void staysDown(String why) {
+            if (step.verb() instanceof ProcessVerb.Restart) {
+                missed(StepOutcome.Ending.NO_EFFECT, why + " and stays down");
+            } else {
+                progress.note(why + " and stays down");
+            }
+        }
+
         /** Nodes of the only side. */
         List<String> nodes() {
             return sides.get(0);

@@ -19,6 +19,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.LinkedHashSet;
@@ -153,12 +154,24 @@ final class TimelineCheck {
     }
 
     private void checkRefusal(TimelineStep step) {
-        if (step.verb() instanceof ProcessVerb
-                && step.verb().refusal().orElse(null) instanceof Refusal.BySqlState state) {
+        Verb verb = step.verb();
+        if (verb.facts().course() != VerbFacts.Course.STATEMENT
+                && verb.refusal().orElse(null) instanceof Refusal.BySqlState state) {
             report(
                     step.position(),
-                    "a node that refuses to start has no SQLSTATE, such as " + state.sqlState(),
+                    (verb instanceof ProcessVerb
+                                    ? "a node that refuses to start"
+                                    : "a refused " + verb.name())
+                            + " has no SQLSTATE, such as " + state.sqlState(),
                     "write a part of its message");
+        }
+        if (verb instanceof AdminVerb.Decommission leave
+                && leave.checks() == AdminVerb.Decommission.Checks.SKIP
+                && leave.refusal().isPresent()) {
+            report(
+                    step.position(),
+                    "a decommission without checks is never refused",
+                    "leave out 'checks' or 'expect_error'");
         }
     }
 

@@ -82,7 +82,11 @@ final class VerbBinder {
         add(VerbKeys.MARK, fields -> new MarkVerb(fields.value(VerbKeys.MARK_NAME)));
         add(
                 VerbKeys.DECOMMISSION,
-                fields -> new AdminVerb.Decommission(nodes(fields), fields.value(VerbKeys.WIPED)));
+                fields -> new AdminVerb.Decommission(
+                        nodes(fields),
+                        fields.value(VerbKeys.WIPED),
+                        fields.value(VerbKeys.CHECKS),
+                        fields.optional(VerbKeys.EXPECT_ERROR)));
         add(VerbKeys.STOP, fields -> new ProcessVerb.Stop(nodes(fields)));
         add(VerbKeys.SET_SETTING, this::setSetting);
         add(VerbKeys.SQL, this::sql);

@@ -9,6 +9,7 @@ import io.biplane.base.random.Latency;
 import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ListShape;
+import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.Shape;
 import io.biplane.scenario.language.types.ActorText;
@@ -93,12 +94,23 @@ public final class VerbKeys {
             "false",
             "Whether it means the nodes that the machine had before its disk was wiped, and not "
                     + "the one that has joined from it since.");
+    public static final SchemaKey<AdminVerb.Decommission.Checks> CHECKS = defaulted(
+            "checks",
+            ScalarType.oneOf(
+                    "decommission-checks",
+                    "kind of checks",
+                    Names.wordsOf(AdminVerb.Decommission.Checks.values())),
+            "enabled",
+            "enabled: it is refused, which fails the run, if too few nodes would be left for a range. "
+                    + "skip: it begins all the same, and waits for more nodes. A run that omits steps checks only what has expect_error.");
     public static final VerbShape DECOMMISSION = VerbShape.withShorthand(
             AdminVerb.Decommission.FACTS,
             "Takes a node out of the cluster for good: its replicas go elsewhere, then it is "
                     + "drained and decommissioned.",
             NODE,
-            WIPED);
+            WIPED,
+            CHECKS,
+            EXPECT_ERROR);
 
     public static final VerbShape STOP = VerbShape.withShorthand(
             ProcessVerb.Stop.FACTS, "SIGTERM: the node drains, then its process ends.", NODE);

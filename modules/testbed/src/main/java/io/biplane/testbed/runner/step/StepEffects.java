@@ -91,10 +91,12 @@ public final class StepEffects {
             if (!leave.isOfWiped() && !node.location().isMember()) {
                 return Optional.of(node.name() + " is decommissioned already");
             }
+            String wiped = node.wipedNodes().isEmpty()
+                    ? " has lost no node to a wipe"
+                    : " has lost no node to a wipe that is still a member";
             return when(
                     leaving(leave, node).isEmpty(),
-                    node.name()
-                            + (leave.isOfWiped() ? " has lost no node to a wipe" : " has no node"));
+                    node.name() + (leave.isOfWiped() ? wiped : " has no node"));
         }
         // A node without a process can still lose its power, with what was not synced.
         if (verb instanceof ProcessVerb.Wipe || verb instanceof ProcessVerb.PowerOff) {
@@ -139,7 +141,11 @@ public final class StepEffects {
 
     /** The nodes that a decommission means on a machine. */
     public static List<NodeId> leaving(AdminVerb.Decommission verb, SimNode machine) {
-        return verb.isOfWiped() ? machine.wipedNodes() : machine.id().stream().toList();
+        return verb.isOfWiped()
+                ? machine.wipedNodes().stream()
+                        .filter(node -> !machine.location().hasLeft(node))
+                        .toList()
+                : machine.id().stream().toList();
     }
 
     /** Why so many nodes, the first on {@code from}, cannot move to a machine. */
