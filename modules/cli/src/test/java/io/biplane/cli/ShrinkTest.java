@@ -141,6 +141,52 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
+    void a_harmless_pause_is_not_blamed_for_want_of_its_resume() throws Exception {
+        assertThat(shrunk("""
+                scenario: a short pause and a slow disk
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 20/s, keys: 10 } }
+                timeline:
+                  - { at: 500ms, id: blip, pause: n1 }
+                  - { at: 550ms, id: back, resume: n1 }
+                  - { at: 2s, id: culprit, slow_disk: { node: n1, sync: 800ms }, for: 1s }
+                warmup: 0s
+                horizon: 6s
+                expect: { overall: { kv.max: < 500ms } }
+                """)).contains("id: culprit").doesNotContain("id: blip");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_remedy_behind_the_failure_goes_with_the_end_of_the_run() throws Exception {
+        assertThat(shrunk("""
+                scenario: a late heal
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 5/s } }
+                timeline:
+                  - { at: 1s, id: culprit, slow_cpu: { node: n1, factor: 1000 } }
+                  - { at: 2s, id: seen, slow_disk: { node: n1, sync: 2ms }, for: 2s }
+                  - { at: 20s, id: calm, heal: {} }
+                horizon: 25s
+                expect: { during seen: { kv.max: < 100ms } }
+                """)).contains("id: culprit").doesNotContain("id: calm");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_refused_decommission_keeps_the_steps_before_it() throws Exception {
+        assertThat(shrunk("""
+                scenario: one too many leaves
+                clusters: { east: { nodes: 4, storage: heap } }
+                timeline:
+                  - { at: 1s, id: culprit, decommission: n4 }
+                  - { at: 1s, decommission: n3 }
+                horizon: 2s
+                """)).contains("id: culprit", "nodes: 4");
+    }
+
+    @Test
     void what_stays_compared_has_the_value_that_runs() throws Exception {
         assertThat(shrunk("""
                 scenario: a length is compared

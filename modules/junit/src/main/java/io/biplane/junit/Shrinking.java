@@ -94,7 +94,8 @@ final class Shrinking {
         long seed = whole.result().seed();
         BooleanSupplier isOver = () -> runs >= limit.runs() || limit.isOver().getAsBoolean();
         Part known = known(seed);
-        boolean needsSteps = known.steps().filter(steps -> !steps.isEmpty()).isPresent();
+        boolean needsSteps = known.steps().filter(steps -> !steps.isEmpty()).isPresent()
+                && plan.corpus().isKeptFor(seed, whole.result().kind());
         if (!needsSteps && !isOver.getAsBoolean() && failsWithoutSteps()) {
             verdict = "nothing is left out: the test fails there without any step too, so it waits"
                     + " for what they do, or does not depend on them";

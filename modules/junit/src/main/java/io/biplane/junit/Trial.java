@@ -5,7 +5,6 @@ import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.logs.NodesOffConsole;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
-import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.Shrinker.Removable;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.sim.Claims;
@@ -112,6 +111,12 @@ final class Trial {
             boolean isOfMany = result.broken()
                     .filter(kind -> kind == FailureClass.Kind.THRESHOLD)
                     .isPresent();
+            boolean isOfSafety = leader.thrown.isEmpty()
+                    && result.broken().stream()
+                            .allMatch(kind -> kind.compareTo(FailureClass.Kind.CHECK) <= 0);
+            if (!isOfSafety) {
+                removable.remove(Removable.REMEDIES);
+            }
             if (isOfMany || leader.thrown.isPresent() && leader.trace.isAboutClients()) {
                 removable.clear();
             }
@@ -172,6 +177,7 @@ final class Trial {
         List<VariantResult> results = new ArrayList<>();
         List<VariantResult> counted = new ArrayList<>();
         Leader leader = leaders.get();
+        List<Leader> broken = new ArrayList<>();
         while (variants.hasNext()) {
             Scenario scenario = variants.next();
             leader = leaders.get();
@@ -195,16 +201,22 @@ final class Trial {
                 counted.add(result);
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
+            if (result.verdict() == RunVerdict.FAILED) {
+                broken.add(leader);
+            }
             if (leader.thrown
                     .filter(one -> !(one instanceof TestAbortedException))
                     .isPresent()) {
                 RunResult soFar = RunResult.of(header, results);
-                return Run.of(TrialResult.failed(plan.test(), soFar, leader.thrown.get()), leader);
+                return Run.of(
+                        TrialResult.failed(plan.test(), soFar, leader.thrown.get())
+                                .with(leader.trace.remarks()),
+                        leader);
             }
         }
         RunResult all = RunResult.of(header, results);
         if (all.verdict() == RunVerdict.FAILED) {
-            return Run.of(TrialResult.of(all), leader);
+            return Run.of(TrialResult.of(all), broken.stream().findFirst().orElse(leader));
         }
         return Run.of(
                 counted.isEmpty()
@@ -289,7 +301,7 @@ final class Trial {
     private ScenarioFile file(long seed, Part part) {
         try {
             return part.of(plan.file(), seed);
-        } catch (InvalidScenario impossible) {
+        } catch (InvalidScenario | IllegalArgumentException impossible) {
             throw TestPlan.refused(
                     plan.test(),
                     "of seed " + seed + " there is no part '" + part + "'\n"
@@ -366,8 +378,9 @@ final class Trial {
                     claims,
                     trace,
                     body::run);
-            boolean isCutShort = thrown.filter(RunIsOver.class::isInstance).isPresent();
+            boolean isCutShort = trace.isCutShort();
             if (isCutShort) {
+                // Also what the test has made of it: it may have caught it, or wrapped it.
                 thrown = Optional.empty();
             }
             if (thrown.isPresent()) {

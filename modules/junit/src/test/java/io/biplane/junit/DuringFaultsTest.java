@@ -182,4 +182,14 @@ class DuringFaultsTest {
                         .toString())
                 .containsAnyOf("2m0s", "10m0s");
     }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "load.kv.until=2s")
+    void an_outage_is_not_endless_while_clients_wait(Chaos chaos, SimClock clock, Load load) {
+        chaos.inject("pause: all_nodes, for: 1500ms");
+        clock.run("1200ms");
+
+        assertThat(load.unavailable()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+        clock.run("1s");
+    }
 }

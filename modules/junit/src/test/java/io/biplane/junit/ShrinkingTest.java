@@ -1,11 +1,13 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
@@ -13,12 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The failure of a test is made smaller before it is told. */
 class ShrinkingTest {
@@ -110,6 +115,8 @@ class ShrinkingTest {
                 .contains("biplane.only: 'sometimes' is no part of a run, such as");
         assertThat(failure("biplane.only", "even"))
                 .contains("biplane.only is some of one seed's run: name it, -Dbiplane.seed=1");
+        assertThat(failure("biplane.seed", "1", "biplane.only", "steps=falut-4"))
+                .contains("there is no step 'falut-4': those of the test are fault-1 and so on");
     }
 
     static class Counted {
@@ -179,5 +186,102 @@ class ShrinkingTest {
                 .asString()
                 .contains("behind the loop");
         assertThat(Looping.LOOPS).as("ten seconds each, for a minute").hasValue(6);
+    }
+
+    static class Restarted {
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock, Cluster cluster) {
+            chaos.kill("n2");
+            chaos.inject("restart: n2");
+            clock.run("5s");
+            chaos.inject("kill: n3, for: 20s");
+            assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_kill_is_not_blamed_for_want_of_its_restart() {
+        assertThat(told(Restarted.class)).contains("steps=fault-3").doesNotContain("kill n2");
+    }
+
+    static class Reading {
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock, Sql sql) {
+            chaos.inject("slow_disk: { node: n1, sync: 2ms }, for: 1s");
+            long before = rows(sql);
+            chaos.inject("pause: all_nodes, for: 2s");
+            clock.run("2s");
+            assertThat(rows(sql)).isGreaterThan(before + 8);
+        }
+
+        private static long rows(Sql sql) {
+            return (Long) sql.query("SELECT count(*) FROM kv").get(0).get(0);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_test_that_reads_the_rows_of_its_clients_keeps_their_operations() {
+        assertThat(told(Reading.class)).contains("steps=fault-2").doesNotContain(" kv=");
+    }
+
+    static class Stale {
+        @BiplaneTest(seeds = 1)
+        void test(Chaos chaos, SimClock clock, Load load) {
+            chaos.inject("slow_disk: { node: n1, sync: 2ms }, for: 1s");
+            chaos.inject("pause: all_nodes, for: 2s");
+            Load since = load.since(clock.now());
+            clock.run("1s");
+            assertThat(since.acknowledged()).isGreaterThan(20);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void what_was_enough_for_another_failure_is_not_taken() throws IOException {
+        told(Stale.class);
+        try (Stream<Path> kept = Files.list(folder.resolve("corpus"))) {
+            Files.writeString(
+                    kept.findFirst().orElseThrow(), "1  another  only steps=fault-1 kv=1/22501\n");
+        }
+
+        assertThat(told(Stale.class)).contains("steps=fault-2").doesNotContain("slow_disk");
+    }
+
+    static class Compared {
+        @BiplaneTest(seeds = 1)
+        @Scenario("compared-pause.yaml")
+        void test() {}
+    }
+
+    @Test
+    @Tag("slow")
+    void a_length_that_is_compared_is_not_told_as_cut() {
+        assertThat(told(Compared.class)).contains("steps=still:2s");
+    }
+
+    static class Wrapping {
+        @BiplaneTest(seeds = 1)
+        void test(SimClock clock) {
+            assertThatNoException().isThrownBy(() -> clock.run("1s"));
+        }
+    }
+
+    @Test
+    void a_test_does_not_fail_by_being_cut_short() {
+        assertThat(Launched.run(
+                                Wrapping.class,
+                                folder,
+                                "biplane.seed",
+                                "1",
+                                "biplane.only",
+                                "until=1500ms")
+                        .messages())
+                .isEmpty();
+    }
+
+    private String told(Class<?> test) {
+        return Launched.run(test, folder).messages().get(0);
     }
 }

@@ -246,6 +246,28 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"timeline=[]", "load.kv.timeout=500ms"})
+        void given_up(Load load, Chaos chaos, SimClock clock) {
+            clock.run("300ms");
+            chaos.pause("all_nodes");
+            clock.run("1s");
+            assertThat(load.slowest()).isLessThan(Duration.ofSeconds(30));
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"timeline=[]", "load.kv.until=2s", "load.kv.timeout=500ms"})
+        void outage_outlasts_the_load(Load load, Chaos chaos, SimClock clock) {
+            clock.run("300ms");
+            chaos.kill("all_nodes");
+            clock.run("10s");
+            assertThat(load.unavailable()).isLessThan(Duration.ofSeconds(5));
+        }
+
+        @BiplaneTest(seeds = 1)
         void lost_for_refused(Chaos chaos, Sql sql) {
             sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
             chaos.stallDisk("all_nodes");
@@ -403,6 +425,8 @@ class VerdictsTest {
             times_of_nothing      | an operation of kv was due in the time that the test asks about
             times_of_refusals     | vacuous: with none of 1 seeds an operation of kv got or awaited an answer
             closed_and_waiting    | one of three waits
+            given_up              | Load.ENDLESS: clients of kv have given up after their timeout of 500ms
+            outage_outlasts_the_load | Load.ENDLESS: load kv has ended amid an outage
             times_of_the_future   | that the test asks about at VerdictsTest.java:
             future_by_a_helper    | , called at VerdictsTest.java:
             no_load_and_caught    | there is no load 'nope'

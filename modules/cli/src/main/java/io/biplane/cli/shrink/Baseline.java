@@ -22,6 +22,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.shrink.Cuts;
+import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
@@ -261,6 +262,13 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         .flatMap(variant -> variant.checks().stream())
                         .filter(failure::includes)
                         .toList());
+    }
+
+    /** What has to hold of any run does so however long a fault lasts. */
+    Pairings pairings() {
+        return failure.kind().compareTo(FailureClass.Kind.CHECK) <= 0
+                ? Pairings.NONE
+                : Pairings.of(judged.fired(), id -> scenario.steps(id).get(0));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
+import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
@@ -44,6 +45,8 @@ final class Shrinker {
 
     private Premises premises = Premises.NONE;
 
+    private Pairings pairings = Pairings.NONE;
+
     /** The smallest file so far that fails as wanted. */
     private Tree best;
 
@@ -69,6 +72,7 @@ final class Shrinker {
         premises = baseline.premises();
         fixed.addAll(premises.steps());
         Tree plain = baseline.plain(judge);
+        pairings = baseline.pairings().among(Cuts.ids(plain));
         begin(plain, baseline);
         Tree loaded = Cuts.until(plain, baseline.endNanos());
         do {
@@ -217,7 +221,13 @@ final class Shrinker {
     }
 
     private boolean hasFixedSteps(Tree file) {
-        return Cuts.ids(file).containsAll(fixed);
+        List<String> ids = Cuts.ids(file);
+        return ids.containsAll(fixed)
+                && (pairings.areKept(ids::contains)
+                        || judge.read(text(file))
+                                .filter(cut ->
+                                        pairings.before(cut.horizonNanos()).areKept(ids::contains))
+                                .isPresent());
     }
 
     /**

@@ -70,6 +70,12 @@ public record Corpus(Path file) {
         }
     }
 
+    /** Whether a seed was kept for that kind of failure. */
+    public boolean isKeptFor(long seed, String why) {
+        return lines().stream()
+                .anyMatch(line -> isOf(line, seed) && line.contains(why.replaceAll("\\s+", " ")));
+    }
+
     /** What of a seed's run was enough to fail; empty when nobody knows. */
     public String only(long seed) {
         return lines().stream()

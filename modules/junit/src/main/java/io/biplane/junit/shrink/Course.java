@@ -7,6 +7,7 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.driven.DrivenRun;
+import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 
@@ -22,11 +23,16 @@ import java.util.Optional;
  * @param steps that began, each at the node that was drawn for it
  * @param endNanos when the run was over
  * @param fired the same steps as they are written, in the order in which they began
+ * @param pairings which of them have ended which
  */
 public record Course(
-        List<LoadSpec> loads, List<Step> steps, long endNanos, List<TimelineStep> fired) {
+        List<LoadSpec> loads,
+        List<Step> steps,
+        long endNanos,
+        List<TimelineStep> fired,
+        Pairings pairings) {
     /** Of a run without clusters, or of which nothing is known. */
-    public static final Course NONE = new Course(List.of(), List.of(), 0, List.of());
+    public static final Course NONE = new Course(List.of(), List.of(), 0, List.of(), Pairings.NONE);
 
     public Course {
         loads = List.copyOf(loads);
@@ -51,7 +57,13 @@ public record Course(
                 .sorted(Comparator.comparingLong(
                         step -> run.window(step.id()).orElseThrow().fromNanos()))
                 .toList();
-        return new Course(scenario.loads(), steps, run.nowNanos(), fired);
+        Pairings pairings = Pairings.of(
+                fired.stream().map(step -> run.window(step.id()).orElseThrow()).toList(),
+                id -> fired.stream()
+                        .filter(step -> step.id().equals(id))
+                        .findFirst()
+                        .orElseThrow());
+        return new Course(scenario.loads(), steps, run.nowNanos(), fired, pairings);
     }
 
     /** The first node that the step came down to, when the seed has drawn it; else empty. */
@@ -61,6 +73,15 @@ public record Course(
                 .flatMap(draws ->
                         window.machines().stream().filter(nodes::contains).findFirst())
                 .orElse("");
+    }
+
+    /** Whether its steps are those of a part; a key that is compared goes before any cut. */
+    boolean isOf(Part part) {
+        return steps.stream()
+                .allMatch(step -> part.step(step.id())
+                        .filter(kept -> kept.forNanos().isEmpty()
+                                || kept.forNanos().equals(step.forNanos()))
+                        .isPresent());
     }
 
     /** What a load has sent until the end, in the order it was due; nothing of a closed load. */

@@ -102,6 +102,7 @@ public record Part(
      * The scenario of a seed with this part alone.
      *
      * @throws InvalidScenario when a step that is left out has to come before one that is not
+     * @throws IllegalArgumentException when it names a step that neither the file nor a test has
      */
     public ScenarioFile of(ScenarioFile whole, long seed) throws InvalidScenario {
         if (isWhole()) {
@@ -113,6 +114,13 @@ public record Part(
                     .flatMap(variant -> variant.timeline().stream())
                     .map(TimelineStep::id)
                     .toList();
+            for (Step step : steps.get()) {
+                if (!drawn.contains(step.id()) && !TestTrace.isOfTest(step.id())) {
+                    throw new IllegalArgumentException("there is no step '" + step.id()
+                            + "': those of the test are fault-1 and so on, those of its file "
+                            + drawn.stream().distinct().toList());
+                }
+            }
             List<Tree> kept = new ArrayList<>();
             for (Tree written : Cuts.steps(tree)) {
                 String id = ((Tree.Scalar) written.at(StepKeys.ID.name()).orElseThrow()).text();

@@ -22,6 +22,9 @@ public final class PartText {
     private static final String UNTIL = "until=";
     private static final String EVEN = "even";
 
+    /** Before a load that has the name of another word. */
+    private static final String LOAD = "load.";
+
     /** {@code fault-2@n3:2s}, the node and the length as far as there are any. */
     private static final Pattern STEP = Pattern.compile("([^@:]+)(?:@([^@:]+))?(?::(.+))?");
 
@@ -40,7 +43,8 @@ public final class PartText {
                         + String.join(",", steps.stream().map(PartText::print).toList())));
         part.operations()
                 .forEach((load, some) ->
-                        words.add(load + "=" + String.join(",", Cuts.stretches(some))));
+                        words.add((List.of(STEPS, UNTIL).contains(load + "=") ? LOAD : "") + load
+                                + "=" + String.join(",", Cuts.stretches(some))));
         part.untilNanos().ifPresent(nanos -> words.add(UNTIL + DurationText.print(nanos)));
         if (part.isEven()) {
             words.add(EVEN);
@@ -73,7 +77,8 @@ public final class PartText {
                 part = part.even();
             } else if (word.indexOf('=') > 0) {
                 part = part.with(
-                        word.substring(0, word.indexOf('=')),
+                        word.substring(
+                                word.startsWith(LOAD) ? LOAD.length() : 0, word.indexOf('=')),
                         items(value).flatMap(PartText::operations).toList());
             } else if (!word.isEmpty()) {
                 throw new IllegalArgumentException("'" + word + "' is no part of a run, such as"

@@ -3,6 +3,7 @@ package io.biplane.junit.shrink;
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
+import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Looks for the smallest part of a test's run that still fails: first without most of what there
@@ -30,6 +32,7 @@ public final class Shrinker {
     private final Oracle oracle;
     private final Set<Removable> removable;
     private final Premises premises;
+    private final Pairings pairings;
     private final BooleanSupplier isOver;
     private final Set<String> tried = new LinkedHashSet<>();
     private Smallest best;
@@ -46,7 +49,9 @@ public final class Shrinker {
         /** Single operations of the loads. */
         OPERATIONS,
         /** The end of the run. */
-        END
+        END,
+        /** A step that ends a fault which stays. */
+        REMEDIES
     }
 
     /**
@@ -69,6 +74,7 @@ public final class Shrinker {
             Premises premises,
             BooleanSupplier isOver) {
         this.premises = premises;
+        this.pairings = removable.contains(Removable.REMEDIES) ? Pairings.NONE : whole.pairings();
         this.oracle = oracle;
         this.removable = EnumSet.noneOf(Removable.class);
         this.removable.addAll(removable);
@@ -121,7 +127,7 @@ public final class Shrinker {
         for (int i = 0; i < candidates.size(); i++) {
             Part part = candidates.get(i);
             if (hasPremises(part) && !isOver.getAsBoolean() && tried.add(part.toString())) {
-                Optional<Course> failing = oracle.failing(part);
+                Optional<Course> failing = oracle.failing(part).filter(course -> course.isOf(part));
                 if (failing.isPresent()) {
                     best = new Smallest(part, failing.get());
                     return OptionalInt.of(i);
@@ -131,9 +137,14 @@ public final class Shrinker {
         return OptionalInt.empty();
     }
 
+    /** A part that is known may be one of another failure. */
     private boolean hasPremises(Part part) {
-        return premises.steps().stream().allMatch(id -> part.step(id).isPresent())
-                && (!premises.needsLoads() || part.operations().isEmpty());
+        Predicate<String> stays = id -> part.step(id).isPresent();
+        return premises.steps().stream().allMatch(stays)
+                && pairings.areKept(stays)
+                && (removable.contains(Removable.OPERATIONS)
+                        || part.operations().isEmpty())
+                && (removable.contains(Removable.END) || part.untilNanos().isEmpty());
     }
 
     private <T> void leaveOut(List<T> all, Function<List<T>, Part> with) {

@@ -18,6 +18,8 @@ public final class TestTrace {
     /** What it takes until a step that can begin at once has begun. */
     public static final long STEP_NANOS = 1_000L;
 
+    private static final String FAULT = "fault-";
+
     private final Part part;
     private final long untilNanos;
     private final Set<String> written;
@@ -27,7 +29,10 @@ public final class TestTrace {
     /** Of others that end them. */
     private final List<String> ends = new ArrayList<>();
 
+    private final Set<String> remarks = new TreeSet<>();
+
     private boolean isAboutClients;
+    private boolean isCutShort;
 
     /**
      * Of one run.
@@ -54,11 +59,27 @@ public final class TestTrace {
         return untilNanos;
     }
 
+    /** What to throw at a test that goes beyond that. */
+    public RunIsOver cutShort() {
+        isCutShort = true;
+        return new RunIsOver();
+    }
+
+    /** Whether the test has gone beyond it. */
+    public boolean isCutShort() {
+        return isCutShort;
+    }
+
+    /** Whether a step of a test may have that id. */
+    static boolean isOfTest(String id) {
+        return id.matches(FAULT + "[1-9][0-9]*");
+    }
+
     /**
      * The id of the next step: {@code fault-1} and so on, unless a step of the file is called so.
      */
     public String nextStep() {
-        return next("fault-", steps);
+        return next(FAULT, steps);
     }
 
     /**
@@ -122,5 +143,15 @@ public final class TestTrace {
 
     public boolean isAboutClients() {
         return isAboutClients;
+    }
+
+    /** Notes what explains an answer that the test was given, for the case that it fails. */
+    public void remark(String line) {
+        remarks.add(line);
+    }
+
+    /** Each once, with a line break before it. */
+    public String remarks() {
+        return remarks.stream().map(line -> "\n" + line).collect(Collectors.joining());
     }
 }

@@ -11,6 +11,12 @@ import java.time.Duration;
  * for more than a second.
  */
 public interface Load {
+    /**
+     * A wait whose end no client has seen: longer than any bound. What clients have met of it would
+     * let each bound above that hold of a dead cluster. As many nanoseconds as a {@code long} has.
+     */
+    Duration ENDLESS = Duration.ofNanos(Long.MAX_VALUE);
+
     /** Operations that were acknowledged. */
     long acknowledged();
 
@@ -20,18 +26,21 @@ public interface Load {
      */
     long errors();
 
-    /** 99th percentile of the time from when an operation was due to its answer. */
+    /**
+     * 99th percentile of the time from when an operation was due to its answer; {@link #ENDLESS} if
+     * it falls among those that were given up at their load's {@code timeout}.
+     */
     Duration p99();
 
     /**
-     * The longest wait for an answer. Clients give up after their load's {@code timeout}, so a
-     * bound above that always holds; likewise for {@link #p99}.
+     * The longest wait for an answer; {@link #ENDLESS} if a client has given up at its load's
+     * {@code timeout}.
      */
     Duration slowest();
 
     /**
-     * The longest time in which operations waited or failed, and none ended well. Of an outage that
-     * outlasts the load it is the part that clients have met.
+     * The longest time in which operations waited or failed, and none ended well. {@link #ENDLESS}
+     * once the load has ended amid an outage, and its clients have given up.
      */
     Duration unavailable();
 

@@ -68,6 +68,8 @@ final class RunCluster implements Cluster {
 
     @Override
     public long count(String kind) {
+        // Much happens only because somebody asks.
+        RunningTest.here().trace().looksAtClients();
         try {
             return RunningTest.here().run().count(ConditionText.kind(kind, KINDS));
         } catch (BadValue unknown) {

@@ -12,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -67,12 +68,22 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         return total;
     }
 
-    private LatencySummary latency() {
+    private Duration latency(ToLongFunction<LatencySummary> figure) {
         OperationTotal total = claimed(withWaiting().withWaitsFrom(fromNanos));
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
         }
-        return total.response();
+        long nanos = figure.applyAsLong(total.response());
+        long timeoutNanos = spec().timeoutNanos();
+        return total.unanswered() > 0 && nanos >= timeoutNanos
+                ? endless("clients of " + spec().name() + " have given up after their timeout of "
+                        + DurationText.print(timeoutNanos))
+                : Duration.ofNanos(nanos);
+    }
+
+    private static Duration endless(String why) {
+        RunningTest.here().trace().remark(ENDLESS + " is Load.ENDLESS: " + why);
+        return ENDLESS;
     }
 
     private LoadSpec spec() {
@@ -96,18 +107,28 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
 
     @Override
     public Duration p99() {
-        return Duration.ofNanos(latency().p99Nanos());
+        return latency(LatencySummary::p99Nanos);
     }
 
     @Override
     public Duration slowest() {
-        return Duration.ofNanos(latency().maxNanos());
+        return latency(LatencySummary::maxNanos);
     }
 
     @Override
     public Duration unavailable() {
         Samples all = withWaiting();
         claimed(all);
+        LoadSpec load = spec();
+        Samples.Window loaded = new Samples.Window(fromNanos, load.arrivals().untilNanos());
+        boolean isAwaited = all.total("", window()).unanswered()
+                > samples().total("", window()).unanswered();
+        if (RunningTest.here().nowNanos() >= loaded.untilNanos()
+                && !isAwaited
+                && all.endsInOutage("", loaded, load.workload().thinkNanosMax())) {
+            return endless("load " + load.name() + " has ended amid an outage, at "
+                    + DurationText.print(loaded.untilNanos()));
+        }
         return Duration.ofNanos(all.longestGap("", window()).nanos());
     }
 

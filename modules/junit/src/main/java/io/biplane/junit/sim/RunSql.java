@@ -10,6 +10,7 @@ import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.runner.shrink.Premises;
 
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +103,9 @@ record RunSql(String virtualCluster) implements Sql {
 
     private StatementResult run(String sql, Request request) {
         RunningTest test = RunningTest.here();
+        if (test.run().scenario().loads().stream().anyMatch(load -> Premises.mayRead(sql, load))) {
+            test.trace().looksAtClients();
+        }
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;

@@ -3,7 +3,6 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.Part;
-import io.biplane.junit.shrink.RunIsOver;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.threads.SeedThread;
 import io.biplane.kernel.sim.Simulation;
@@ -192,7 +191,7 @@ public final class RunningTest {
             throw thrown;
         }
         if (atNanos > end) {
-            throw new RunIsOver();
+            throw trace.cutShort();
         }
     }
 

@@ -16,11 +16,17 @@ class PartTextTest {
             strings = {
                 "",
                 "steps=",
+                "steps=fault-1 load.steps=1/3 load.until=2/7 until=4s",
                 "steps=fault-2@n3:2s,kill-1#2 bank=1/22501 kv=1/3-5,2/7 until=4.2s even",
             })
     void a_part_is_read_as_it_was_written(String text) {
         assertThat(PartText.parse(text)).hasToString(text);
         assertThat(PartText.parse(text).isWhole()).isEqualTo(text.isEmpty());
+    }
+
+    @Test
+    void a_load_may_have_the_name_of_a_word() {
+        assertThat(PartText.parse("load.steps=1/3").operations()).containsOnlyKeys("steps");
     }
 
     @Test

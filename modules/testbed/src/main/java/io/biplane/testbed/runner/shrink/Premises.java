@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * it stays when the run is made smaller (docs/decisions/0370).
  *
  * @param steps ids of the steps that stay, the demanding one last; none for another failure
- * @param isOfRefusal whether it demands a refusal, for which versions, nodes and the lengths of
- *     faults may be the reason
+ * @param isOfRefusal whether it demands a refusal or is a decommission that met one, for which
+ *     versions, nodes and the lengths of faults may be the reason
  * @param needsLoads whether it demands something of a table that a load writes
  */
 public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoads) {
@@ -37,7 +37,8 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
             List<TimelineStep> fired, List<LoadSpec> loads, List<CheckResult> failed) {
         for (int i = 0; i < fired.size(); i++) {
             TimelineStep step = fired.get(i);
-            boolean isOfRefusal = step.verb().refusal().isPresent();
+            boolean isOfRefusal = step.verb().refusal().isPresent()
+                    || step.verb() instanceof AdminVerb.Decommission;
             if ((isOfRefusal || isStatement(step))
                     && failed.stream()
                             .anyMatch(check -> check.name().equals("step " + step.id()))) {
@@ -60,10 +61,10 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
     }
 
     /**
-     * A load's table has its name, with which those of settings may begin; those of one's own
-     * workload have any.
+     * Whether a statement may be about a load's rows. A load's table has its name, with which those
+     * of settings may begin; those of one's own workload have any.
      */
-    private static boolean mayRead(String statement, LoadSpec load) {
+    public static boolean mayRead(String statement, LoadSpec load) {
         return load.workload() instanceof WorkloadSpec.Own
                 || Pattern.compile("(?i)\\b" + Pattern.quote(load.name()) + "\\b(?!\\.)")
                         .matcher(statement)

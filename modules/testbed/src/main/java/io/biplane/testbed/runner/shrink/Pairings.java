@@ -1,0 +1,96 @@
+package io.biplane.testbed.runner.shrink;
+
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.testbed.result.FaultWindow;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Which steps of a run have ended which faults. A short pause without its {@code resume} is an
+ * outage that never was, and breaks any bound (docs/decisions/0396).
+ */
+public record Pairings(List<Pair> pairs) {
+    /** Of a failure that no length of a fault excuses. */
+    public static final Pairings NONE = new Pairings(List.of());
+
+    private static final Set<Effect> ENDED_BY_A_START =
+            EnumSet.of(Effect.ENDS, Effect.DRAINS, Effect.DRAINS_AND_ENDS);
+
+    /** Ids of two steps, and when the second has fired. */
+    public record Pair(String fault, String remedy, long atNanos) {}
+
+    public Pairings {
+        pairs = List.copyOf(pairs);
+    }
+
+    /**
+     * Of one run.
+     *
+     * @param fired in the order in which they have begun
+     * @param steps by id
+     */
+    public static Pairings of(List<FaultWindow> fired, Function<String, TimelineStep> steps) {
+        List<Pair> pairs = new ArrayList<>();
+        for (int i = 0; i < fired.size(); i++) {
+            FaultWindow fault = fired.get(i);
+            TimelineStep step = steps.apply(fault.step());
+            List<String> left = new ArrayList<>(fault.machines());
+            for (FaultWindow later : fired.subList(i + 1, fired.size())) {
+                Verb verb = steps.apply(later.step()).verb();
+                boolean isInForce = step.verb().facts().fault()
+                        && later.fromNanos() - fault.fromNanos()
+                                < step.forNanos().orElse(Long.MAX_VALUE);
+                boolean isHealed = verb instanceof Remedy.Heal heal && heals(heal, step);
+                if (isInForce
+                        && (isHealed || brings(verb, step) && left.removeAll(later.machines()))) {
+                    pairs.add(new Pair(fault.step(), later.step(), later.fromNanos()));
+                }
+                if (isHealed) {
+                    break;
+                }
+            }
+        }
+        return new Pairings(pairs);
+    }
+
+    private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
+        return heal.stepId()
+                .map(id -> id.equals(fault.id()) || id.equals(fault.group()))
+                .orElse(fault.verb().facts().heals() && fault.verb().effect() != Effect.ENDS);
+    }
+
+    /** Whether a verb brings back the nodes that a fault has taken. */
+    private static boolean brings(Verb verb, TimelineStep fault) {
+        Effect effect = fault.verb().effect();
+        return verb instanceof Remedy.Resume && effect == Effect.PAUSES
+                || verb instanceof ProcessVerb.Restart && ENDED_BY_A_START.contains(effect);
+    }
+
+    /** Those of which a file has both steps. */
+    public Pairings among(List<String> ids) {
+        return new Pairings(pairs.stream()
+                .filter(pair -> ids.contains(pair.fault()) && ids.contains(pair.remedy()))
+                .toList());
+    }
+
+    /** Those of a run that ends then. */
+    public Pairings before(long endNanos) {
+        return new Pairings(
+                pairs.stream().filter(pair -> pair.atNanos() < endNanos).toList());
+    }
+
+    /** Whether each fault that stays has what ended it; {@code stays} is asked about ids. */
+    public boolean areKept(Predicate<String> stays) {
+        return pairs.stream()
+                .allMatch(pair -> !stays.test(pair.fault()) || stays.test(pair.remedy()));
+    }
+}
