@@ -512,4 +512,27 @@ class ShrinkTest {
                 .doesNotContain("±");
         assertThat(session.out()).contains("lost with 0 operations, ");
     }
+
+    /** Each has a harmless part which breaks its bound once something else is left out. */
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "drained",
+                "near-regions",
+                "percentile",
+                "waiting",
+                "fallen-back",
+                "two-of-five",
+                "bystanders"
+            })
+    void what_is_left_is_the_culprit(String name) throws Exception {
+        String given = Files.readString(Path.of("src/test/resources/culprits", name + ".yaml"));
+        String small = shrunk(given);
+
+        assertThat(small).contains("id: culprit").doesNotContain("harmless");
+        given.lines()
+                .filter(line -> line.startsWith("# stays: "))
+                .forEach(line -> assertThat(small).contains(line.substring("# stays: ".length())));
+    }
 }

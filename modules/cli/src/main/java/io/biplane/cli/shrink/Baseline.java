@@ -264,6 +264,11 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         .toList());
     }
 
+    /** Whether a bound is broken, which is one on these clusters with these settings. */
+    boolean isOfBound() {
+        return failure.kind() == FailureClass.Kind.THRESHOLD;
+    }
+
     /** What has to hold of any run does so however long a fault lasts. */
     Pairings pairings() {
         return failure.kind().compareTo(FailureClass.Kind.CHECK) <= 0

@@ -89,7 +89,7 @@ final class Shrinker {
     private void begin(Tree plain, Baseline baseline) {
         long endNanos = baseline.endNanos();
         Tree named = DrawnNodes.written(plain, baseline, judge);
-        if (baseline.isOfSilence()) {
+        if (baseline.isOfSilence() || baseline.isOfMany()) {
             // Steps are judged with all operations, and stay then.
             firstOf(Stream.of(named, plain)
                     .flatMap(file -> Stream.of(Cuts.until(file, endNanos), file))
@@ -109,9 +109,9 @@ final class Shrinker {
         for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
             before = text(best);
             steps();
-            evenLatencies();
+            evenLatencies(baseline);
             points();
-            details();
+            details(baseline);
             if (!baseline.isOfMany()) {
                 shorterRun(baseline.failure());
                 if (!premises.needsLoads()) {
@@ -140,7 +140,9 @@ final class Shrinker {
         if (baseline.failure().kind().compareTo(FailureClass.Kind.CHECK) <= 0 && soonerSteps()) {
             shorterRun(baseline.failure());
         }
-        fewer(() -> Counts.ofClusters(best));
+        if (!baseline.isOfBound()) {
+            fewer(() -> Counts.ofClusters(best));
+        }
         // Operations that share a client wait for each other, which would break any bound.
         if (!baseline.isOfMany() && !premises.needsLoads()) {
             fewer(() -> Counts.ofLoads(best, scenario()));
@@ -167,13 +169,13 @@ final class Shrinker {
      * Comes before operations are cut: drawn latencies are dealt in the order of use, so each
      * operation that goes gives all later packets other ones, and may take the failure with it.
      */
-    private void evenLatencies() {
+    private void evenLatencies(Baseline baseline) {
         if (!hasEvenLatencies()) {
             Tree usual = best;
             for (List<String> section : Cuts.LATENCIES) {
                 usual = Overlay.without(usual, section);
             }
-            firstOf(Stream.of(usual, best)
+            firstOf(Stream.of(baseline.isOfBound() ? best : usual, best)
                     .distinct()
                     .map(Cuts::withEvenLatencies)
                     .toList());
@@ -290,13 +292,15 @@ final class Shrinker {
     }
 
     /** Keys that a file may have and need not. */
-    private void details() {
+    private void details(Baseline baseline) {
         Tree whole = best;
         long nodeCount = nodeCount(scenario());
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = Cuts.details(whole).stream()
                 .filter(path -> !needed.contains(path))
                 .filter(path -> !isPremise(path))
+                // What is usual may be harsher, and break a bound by itself.
+                .filter(path -> !baseline.isOfBound() || Cuts.isBystander(path))
                 // The usual number may be larger.
                 .filter(path -> judge.read(text(Overlay.without(whole, path)))
                         .filter(less -> nodeCount(less) <= nodeCount)

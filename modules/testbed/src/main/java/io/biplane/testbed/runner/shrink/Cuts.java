@@ -105,6 +105,12 @@ public final class Cuts {
             return with(step, first.at(AFTER).get(), AFTER);
         }
         Tree free = Overlay.without(Overlay.without(step, AFTER), StepKeys.WAIT.name());
+        long waitNanos = nanos(step, StepKeys.WAIT.name()).orElse(0);
+        if (waitNanos > 0 && nanos(first, AT).isPresent()) {
+            // Sooner it would last longer, if another step ends it.
+            long atNanos = nanos(first, AT).getAsLong() + nanos(first, FOR).orElse(0) + waitNanos;
+            return with(free, scalar(DurationText.print(atNanos)), AT);
+        }
         return Stream.of(AT, StepKeys.WHEN.name())
                 .flatMap(key -> first.at(key).map(trigger -> with(free, trigger, key)).stream())
                 .findFirst()
@@ -359,12 +365,22 @@ public final class Cuts {
         }
         for (String section : List.of(ScenarioKeys.CLUSTERS.name(), LOAD)) {
             Tree named = file.at(section).orElse(scalar(""));
-            named.keys().forEach(name -> below(named, List.of(section, name), name, paths));
+            for (String name : named.keys()) {
+                if (named.keys().size() > 1) {
+                    paths.add(List.of(section, name));
+                }
+                below(named, List.of(section, name), name, paths);
+            }
         }
         // Without these a load has more operations, or others.
         paths.removeIf(path ->
-                path.get(0).equals(LOAD) && (path.size() < 3 || amounts.contains(path.get(2))));
+                path.get(0).equals(LOAD) && path.size() > 2 && amounts.contains(path.get(2)));
         return paths;
+    }
+
+    /** Whether one of the {@link #details} is a whole load or cluster. */
+    public static boolean isBystander(List<String> path) {
+        return path.size() == 2;
     }
 
     private static void below(Tree in, List<String> path, String name, List<List<String>> paths) {

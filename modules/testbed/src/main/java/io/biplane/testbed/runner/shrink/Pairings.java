@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.shrink;
 
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -8,6 +9,7 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -15,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Which steps of a run have ended which faults. A short pause without its {@code resume} is an
- * outage that never was, and breaks any bound (docs/decisions/0396).
+ * Which steps of a run have ended which faults, or have prepared which steps. A short pause without
+ * its {@code resume} is an outage that never was, and breaks any bound (docs/decisions/0396).
  */
 public record Pairings(List<Pair> pairs) {
     /** Of a failure that no length of a fault excuses. */
@@ -25,8 +27,8 @@ public record Pairings(List<Pair> pairs) {
     private static final Set<Effect> ENDED_BY_A_START =
             EnumSet.of(Effect.ENDS, Effect.DRAINS, Effect.DRAINS_AND_ENDS);
 
-    /** Ids of two steps, and when the second has fired. */
-    public record Pair(String fault, String remedy, long atNanos) {}
+    /** Ids of a step and of one that it needs, and when that has fired. */
+    public record Pair(String step, String needed, long atNanos) {}
 
     public Pairings {
         pairs = List.copyOf(pairs);
@@ -59,7 +61,27 @@ public record Pairings(List<Pair> pairs) {
                 }
             }
         }
+        for (int i = 0; i < fired.size(); i++) {
+            FaultWindow later = fired.get(i);
+            fired.subList(0, i).stream()
+                    .filter(earlier -> prepares(earlier, later, steps))
+                    .forEach(earlier ->
+                            pairs.add(new Pair(later.step(), earlier.step(), earlier.fromNanos())));
+        }
         return new Pairings(pairs);
+    }
+
+    /** A drain prepares the end of its node's process, a join prepares a decommission. */
+    private static boolean prepares(
+            FaultWindow earlier, FaultWindow later, Function<String, TimelineStep> steps) {
+        Verb first = steps.apply(earlier.step()).verb();
+        Verb second = steps.apply(later.step()).verb();
+        boolean endsProcess =
+                second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
+        return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
+                || first instanceof ProcessVerb.Drain
+                        && endsProcess
+                        && !Collections.disjoint(earlier.machines(), later.machines());
     }
 
     private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
@@ -78,7 +100,7 @@ public record Pairings(List<Pair> pairs) {
     /** Those of which a file has both steps. */
     public Pairings among(List<String> ids) {
         return new Pairings(pairs.stream()
-                .filter(pair -> ids.contains(pair.fault()) && ids.contains(pair.remedy()))
+                .filter(pair -> ids.contains(pair.step()) && ids.contains(pair.needed()))
                 .toList());
     }
 
@@ -88,9 +110,9 @@ public record Pairings(List<Pair> pairs) {
                 pairs.stream().filter(pair -> pair.atNanos() < endNanos).toList());
     }
 
-    /** Whether each fault that stays has what ended it; {@code stays} is asked about ids. */
+    /** Whether each step that stays has what it needs; {@code stays} is asked about ids. */
     public boolean areKept(Predicate<String> stays) {
         return pairs.stream()
-                .allMatch(pair -> !stays.test(pair.fault()) || stays.test(pair.remedy()));
+                .allMatch(pair -> !stays.test(pair.step()) || stays.test(pair.needed()));
     }
 }

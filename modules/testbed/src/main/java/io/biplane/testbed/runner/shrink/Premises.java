@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * it stays when the run is made smaller (docs/decisions/0370).
  *
  * @param steps ids of the steps that stay, the demanding one last; none for another failure
- * @param isOfRefusal whether it demands a refusal or is a decommission that met one, for which
- *     versions, nodes and the lengths of faults may be the reason
+ * @param isOfRefusal whether it demands a refusal or is a decommission or finalization that met
+ *     one, for which versions, nodes and the lengths of faults may be the reason
  * @param needsLoads whether it demands something of a table that a load writes
  */
 public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoads) {
@@ -38,7 +38,8 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
         for (int i = 0; i < fired.size(); i++) {
             TimelineStep step = fired.get(i);
             boolean isOfRefusal = step.verb().refusal().isPresent()
-                    || step.verb() instanceof AdminVerb.Decommission;
+                    || step.verb() instanceof AdminVerb.Decommission
+                    || step.verb() instanceof AdminVerb.Finalize;
             if ((isOfRefusal || isStatement(step))
                     && failed.stream()
                             .anyMatch(check -> check.name().equals("step " + step.id()))) {
