@@ -40,7 +40,7 @@ timeline:
   - after: system-done
     wait: 1s
     id: too-new-for-main
-    upgrade_binary: { node: n1, version: "24.2" }
+    upgrade_binary: { node: n1, version: "24.2", expect_error: executable version is too new }
   - after: too-new-for-main
     wait: 2s
     id: skew-too-large
@@ -80,7 +80,7 @@ expect:
     - no_lost_writes(bank)
     - bank_total(bank)
   sometimes: [version_finalized, version_refused, lease_transferred, session_moved, drained]
-  # Six: the five of the steps above that say expect_error, and main's SQL server on n1 by the 24.2 binary.
+  # Six: one for each step above that says expect_error.
   overall: { kv.errors: 0, bank.errors: 0, kv.unavailable: < 1s, version_finalized: 2, version_refused: 6 }
   during upgrade_binary: { kv.max: < 1s }
   after show-system: { kv.p50: < 1.5x before }

@@ -115,7 +115,7 @@ final class SqlInstance {
      * Raises the version when every SQL server of the virtual cluster can run the next one and no
      * setting holds it back. Of all nodes the lowest one that runs does it. Source:
      * docs/reference/operations.md §4: target = min(lowest SQL instance binary, storage version);
-     * for the system itself every node must be there.
+     * for the system itself every node must be there, with the same binary.
      */
     void upgrade() {
         if (isUpgrading || !mayUpgrade()) {
@@ -142,8 +142,9 @@ final class SqlInstance {
     private void raiseIfBehind(TreeMap<NodeId, ClusterVersion> binaries) {
         boolean isMine = !binaries.isEmpty() && binaries.firstKey().equals(setup.node());
         boolean isSystem = context.server().tenant().isSystem();
-        boolean isComplete =
-                !isSystem || binaries.keySet().containsAll(setup.nodes().members());
+        boolean isComplete = !isSystem
+                || binaries.keySet().containsAll(setup.nodes().members())
+                        && binaries.values().stream().allMatch(setup.binary()::equals);
         if (!isMine || !isComplete) {
             return;
         }

@@ -70,6 +70,9 @@ final class ClusterObserver {
         /** The virtual clusters whose servers take connections. */
         final Set<String> served = new TreeSet<>();
 
+        /** Why those of others have not started, by virtual cluster. */
+        final Map<String, String> unserved = new TreeMap<>();
+
         void refuses(String reason) {
             refusal = Optional.of(new Refusal(reason, false));
         }
@@ -182,6 +185,9 @@ final class ClusterObserver {
             view.sessions--;
         } else if (change instanceof SqlServerChange.TenantStarted started) {
             view.served.add(started.name());
+            view.unserved.remove(started.name());
+        } else if (change instanceof SqlServerChange.ServerRefused refused) {
+            view.unserved.put(refused.virtualCluster(), refused.reason());
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             view.served.remove(stopped.name());
         } else if (change instanceof SqlServerChange.TenantCrashed crashed) {
@@ -228,6 +234,7 @@ final class ClusterObserver {
         view.drain = DrainStage.NONE;
         view.sessions = 0;
         view.served.clear();
+        view.unserved.clear();
         id(host).ifPresent(node -> leaders.values().removeIf(node::equals));
     }
 

@@ -183,6 +183,13 @@ public final class SimNode {
         return cluster.observer().view(name()).refusal.map(Refusal::reason);
     }
 
+    /** Why its process runs without the SQL server of a virtual cluster, of the first such. */
+    public Optional<String> serverRefusal() {
+        return cluster.observer().view(name()).unserved.entrySet().stream()
+                .map(each -> name() + " does not serve " + each.getKey() + ": " + each.getValue())
+                .findFirst();
+    }
+
     /** Whether its {@link #refusal} is over a record that a fault has damaged. */
     public boolean hasMetDamage() {
         return location.isDamaged()

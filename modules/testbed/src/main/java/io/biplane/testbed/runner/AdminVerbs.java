@@ -155,12 +155,7 @@ final class AdminVerbs {
         VerbExecutor.Progress progress = firing.progress();
         refused.ifPresent(text -> progress.refused());
         if (verb.refusal().isPresent()) {
-            boolean asWanted = refused.filter(text -> verb.refusal().get().matches("", text))
-                    .isPresent();
-            progress.check(
-                    asWanted ? Outcome.HELD : Outcome.BROKEN,
-                    firing.demand(),
-                    refused.map(text -> "refused: " + text).orElse("was not refused"));
+            firing.demands(verb.refusal().get(), refused, "was not refused");
         } else if (refused.isPresent()) {
             progress.check(
                     Outcome.BROKEN,

@@ -472,12 +472,8 @@ final class NodeVerbs {
             progress.refused();
         }
         if (refusal.isPresent()) {
-            boolean asWanted = refused.isPresent() && refusal.get().matches("", refused.get());
-            progress.check(
-                    asWanted ? Outcome.HELD : Outcome.BROKEN,
-                    name,
-                    refused.map(text -> "refused: " + text)
-                            .orElse(node.name() + " was not refused with " + node.binary()));
+            String otherwise = node.name() + " was not refused with " + node.binary();
+            firing.demands(refusal.get(), refused.or(node::serverRefusal), otherwise);
         } else if (node.endedItself().isPresent()) {
             progress.note(node.name() + " has ended itself again");
         } else if (node.hasMetDamage()) {
@@ -492,6 +488,8 @@ final class NodeVerbs {
                     Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());
         } else if (!node.isReady()) {
             progress.check(Outcome.BROKEN, name, node.name() + " did not come up within 60 s");
+        } else if (!firing.step().verb().facts().fault()) {
+            node.serverRefusal().ifPresent(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -96,6 +97,15 @@ final class VerbExecutor {
      * @param sides names of the nodes of each of the verb's sides; none when it names no node
      */
     record Firing(TimelineStep step, List<List<String>> sides, Progress progress) {
+        /** Judges a step that has to be refused in words, without a SQLSTATE. */
+        void demands(Refusal wanted, Optional<String> refused, String otherwise) {
+            boolean asWanted = refused.filter(text -> wanted.matches("", text)).isPresent();
+            progress.check(
+                    asWanted ? Outcome.HELD : Outcome.BROKEN,
+                    demand(),
+                    refused.map(text -> "refused: " + text).orElse(otherwise));
+        }
+
         /**
          * A node does not start, and that is right; a step that is there to start it has missed.
          */

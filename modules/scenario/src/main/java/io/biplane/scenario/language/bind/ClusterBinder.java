@@ -12,6 +12,7 @@ import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.source.Problem;
+import io.biplane.settings.version.Releases;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,11 @@ final class ClusterBinder {
         checkRegions(fields);
         PinBinder pins = new PinBinder(context, names, fields);
         pins.check();
-        checkVirtualClusters(fields);
-        checkSettings(fields, ClusterKeys.SETTINGS, Known.SYSTEM);
+        Optional<ClusterVersion> active = Optional.of(fields)
+                .filter(own -> own.isSure(ClusterKeys.VERSION))
+                .map(own -> own.value(ClusterKeys.VERSION));
+        checkVirtualClusters(fields, active);
+        checkSettings(fields, ClusterKeys.SETTINGS, Known.SYSTEM, active);
         if (fields.isBroken()) {
             return Optional.empty();
         }
@@ -133,7 +137,7 @@ final class ClusterBinder {
         }
     }
 
-    private void checkVirtualClusters(Fields fields) {
+    private void checkVirtualClusters(Fields fields, Optional<ClusterVersion> active) {
         for (MapShape.Named<String, Fields> entry :
                 fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of())) {
             if (entry.key().equals(Known.SYSTEM)) {
@@ -144,10 +148,12 @@ final class ClusterBinder {
                         "its settings stand under the cluster's own 'settings'");
                 continue;
             }
-            if (fields.isSure(ClusterKeys.VERSION)) {
-                checkVersion(entry, fields.value(ClusterKeys.VERSION));
-            }
-            checkSettings(entry.value(), ClusterKeys.VIRTUAL_SETTINGS, entry.key());
+            active.ifPresent(version -> checkVersion(entry, version));
+            checkSettings(
+                    entry.value(),
+                    ClusterKeys.VIRTUAL_SETTINGS,
+                    entry.key(),
+                    entry.value().optional(ClusterKeys.VIRTUAL_VERSION).or(() -> active));
         }
         if (fields.isSure(ClusterKeys.VIRTUALIZED) && !fields.value(ClusterKeys.VIRTUALIZED)) {
             checkSettingsAgree(fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of()));
@@ -180,14 +186,26 @@ final class ClusterBinder {
                         Problem.Kind.MEANING,
                         "virtual cluster '" + entry.key() + "' cannot be ahead of its cluster: "
                                 + own + " is above " + version));
+        entry.value()
+                .optional(ClusterKeys.VIRTUAL_VERSION)
+                .filter(own -> !own.isAtLeast(Releases.minSupported(version)))
+                .ifPresent(own -> context.note(
+                        entry.value().position(ClusterKeys.VIRTUAL_VERSION),
+                        "no node serves virtual cluster '" + entry.key() + "': a binary of "
+                                + version + " needs " + Releases.minSupported(version)
+                                + " at least"));
     }
 
     private void checkSettings(
             Fields fields,
             SchemaKey<List<MapShape.Named<String, String>>> key,
-            String virtualCluster) {
+            String virtualCluster,
+            Optional<ClusterVersion> active) {
         SettingCheck check = new SettingCheck(context);
-        settings(fields, key).forEach(setting -> check.check(setting, virtualCluster));
+        for (SettingSpec setting : settings(fields, key)) {
+            check.check(setting, virtualCluster);
+            active.ifPresent(version -> check.checkAtStart(setting, version));
+        }
     }
 
     // ---- the cluster, once all keys are sound

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.SettingSpec;
@@ -9,6 +10,7 @@ import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsRegistry;
+import io.biplane.settings.version.VersionRules;
 
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,26 @@ final class SettingCheck {
                     Problem.Kind.MEANING,
                     "setting '" + setting.name() + "' cannot be '" + setting.value() + "': "
                             + wrong.getMessage());
+        }
+    }
+
+    /**
+     * Reports what no statement could have set in a virtual cluster that begins at that version.
+     */
+    void checkAtStart(SettingSpec setting, ClusterVersion active) {
+        if (setting.name().equals("version")) {
+            context.report(
+                    setting.position(),
+                    Problem.Kind.MEANING,
+                    "'version' is not set among the settings",
+                    "write it beside 'settings', or use a 'finalize' step");
+        } else if (setting.name().equals("cluster.preserve_downgrade_option")) {
+            VersionRules.refusalToPreserve(setting.value(), active)
+                    .ifPresent(why -> context.report(
+                            setting.position(),
+                            Problem.Kind.MEANING,
+                            why,
+                            "it names the version to stay at: " + active));
         }
     }
 
