@@ -88,4 +88,17 @@ class WhatMayRunTest {
         assertThat(read(timeline, several).scenarios(1)).hasSize(2);
         assertThat(read(timeline, fitting + "\nomit: k").scenarios(1)).hasSize(2);
     }
+
+    @Test
+    void a_virtual_cluster_that_no_binary_serves_is_noted() throws InvalidScenario {
+        String text = """
+                scenario: too old
+                clusters: { east: { version: "25.2", virtual_clusters: { main: {}, old: { version: "23.2" } } } }
+                """;
+
+        assertThat(ScenarioFile.parse("old.yaml", text, Overrides.NONE).notes())
+                .singleElement()
+                .asString()
+                .contains("no node serves virtual cluster 'old'");
+    }
 }
