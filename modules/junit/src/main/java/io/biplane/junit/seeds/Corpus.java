@@ -72,8 +72,13 @@ public record Corpus(Path file) {
 
     /** Whether a seed was kept for that kind of failure. */
     public boolean isKeptFor(long seed, String why) {
-        return lines().stream()
-                .anyMatch(line -> isOf(line, seed) && line.contains(why.replaceAll("\\s+", " ")));
+        // With what follows it: line 3 of a test is not its line 30.
+        String words = inOneLine(why) + " ";
+        return lines().stream().anyMatch(line -> isOf(line, seed) && (line + " ").contains(words));
+    }
+
+    private static String inOneLine(String why) {
+        return why.replaceAll("\\s+", " ");
     }
 
     /** What of a seed's run was enough to fail; empty when nobody knows. */
@@ -96,7 +101,7 @@ public record Corpus(Path file) {
         if (lines.stream().anyMatch(line -> isOf(line, seed))) {
             return true;
         }
-        lines.add(seed + "  " + why.replaceAll("\\s+", " "));
+        lines.add(seed + "  " + inOneLine(why));
         return write(lines);
     }
 

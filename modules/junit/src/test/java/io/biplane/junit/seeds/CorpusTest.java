@@ -64,4 +64,13 @@ class CorpusTest {
         corpus.keepOnly(17, "");
         assertThat(corpus.only(17)).isEmpty();
     }
+
+    @Test
+    void a_seed_is_kept_for_its_own_failure_alone() {
+        Corpus kept = new Corpus(folder.resolve("kinds.seeds"));
+        kept.keep(1, "AssertionError at A.java:30");
+
+        assertThat(kept.isKeptFor(1, "AssertionError at A.java:30")).isTrue();
+        assertThat(kept.isKeptFor(1, "AssertionError at A.java:3")).isFalse();
+    }
 }

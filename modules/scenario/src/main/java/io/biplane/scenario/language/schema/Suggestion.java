@@ -24,8 +24,6 @@ public final class Suggestion {
         aliases.put("shutdown", "stop");
         aliases.put("start", "restart from");
         aliases.put("reboot", "restart");
-        // Not the verb that is spelt most like it, which does the opposite.
-        aliases.put("recommission", "add_node");
         aliases.put("power_loss", "power_off");
         aliases.put("freeze", "pause");
         aliases.put("split", "partition");
