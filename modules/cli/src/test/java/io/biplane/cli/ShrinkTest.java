@@ -519,6 +519,7 @@ class ShrinkTest {
     @ValueSource(
             strings = {
                 "drained",
+                "joined",
                 "near-regions",
                 "percentile",
                 "waiting",

@@ -112,8 +112,7 @@ final class Trial {
                     .filter(kind -> kind == FailureClass.Kind.THRESHOLD)
                     .isPresent();
             boolean isOfSafety = leader.thrown.isEmpty()
-                    && result.broken().stream()
-                            .allMatch(kind -> kind.compareTo(FailureClass.Kind.CHECK) <= 0);
+                    && result.broken().stream().allMatch(FailureClass.Kind::isOfSafety);
             if (!isOfSafety) {
                 removable.remove(Removable.REMEDIES);
             }

@@ -271,7 +271,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
 
     /** What has to hold of any run does so however long a fault lasts. */
     Pairings pairings() {
-        return failure.kind().compareTo(FailureClass.Kind.CHECK) <= 0
+        return failure.kind().isOfSafety()
                 ? Pairings.NONE
                 : Pairings.of(judged.fired(), id -> scenario.steps(id).get(0));
     }

@@ -137,7 +137,7 @@ final class Shrinker {
         }
         certainNodes();
         // A bound, or what a step demands, would be broken by coming too early alone.
-        if (baseline.failure().kind().compareTo(FailureClass.Kind.CHECK) <= 0 && soonerSteps()) {
+        if (baseline.failure().kind().isOfSafety() && soonerSteps()) {
             shorterRun(baseline.failure());
         }
         if (!baseline.isOfBound()) {

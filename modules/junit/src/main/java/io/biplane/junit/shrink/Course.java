@@ -14,7 +14,9 @@ import io.biplane.testbed.runner.shrink.Size.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What there was in a run that can be left out.
@@ -23,21 +25,22 @@ import java.util.Optional;
  * @param steps that began, each at the node that was drawn for it
  * @param endNanos when the run was over
  * @param fired the same steps as they are written, in the order in which they began
- * @param pairings which of them have ended which
+ * @param windows what each of those came down to, in the same order
  */
 public record Course(
         List<LoadSpec> loads,
         List<Step> steps,
         long endNanos,
         List<TimelineStep> fired,
-        Pairings pairings) {
+        List<FaultWindow> windows) {
     /** Of a run without clusters, or of which nothing is known. */
-    public static final Course NONE = new Course(List.of(), List.of(), 0, List.of(), Pairings.NONE);
+    public static final Course NONE = new Course(List.of(), List.of(), 0, List.of(), List.of());
 
     public Course {
         loads = List.copyOf(loads);
         steps = List.copyOf(steps);
         fired = List.copyOf(fired);
+        windows = List.copyOf(windows);
     }
 
     /** Of a run that its test has led as far as it went. */
@@ -57,13 +60,16 @@ public record Course(
                 .sorted(Comparator.comparingLong(
                         step -> run.window(step.id()).orElseThrow().fromNanos()))
                 .toList();
-        Pairings pairings = Pairings.of(
-                fired.stream().map(step -> run.window(step.id()).orElseThrow()).toList(),
-                id -> fired.stream()
-                        .filter(step -> step.id().equals(id))
-                        .findFirst()
-                        .orElseThrow());
-        return new Course(scenario.loads(), steps, run.nowNanos(), fired, pairings);
+        List<FaultWindow> windows =
+                fired.stream().map(step -> run.window(step.id()).orElseThrow()).toList();
+        return new Course(scenario.loads(), steps, run.nowNanos(), fired, windows);
+    }
+
+    /** Which of its steps need which. */
+    Pairings pairings() {
+        Map<String, TimelineStep> byId = new TreeMap<>();
+        fired.forEach(step -> byId.put(step.id(), step));
+        return Pairings.of(windows, byId::get);
     }
 
     /** The first node that the step came down to, when the seed has drawn it; else empty. */

@@ -50,7 +50,7 @@ public final class Shrinker {
         OPERATIONS,
         /** The end of the run. */
         END,
-        /** A step that ends a fault which stays. */
+        /** A step that ends a fault which stays, or prepares a step which does. */
         REMEDIES
     }
 

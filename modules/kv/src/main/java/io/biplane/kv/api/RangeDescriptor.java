@@ -21,6 +21,12 @@ public record RangeDescriptor(
         long generation,
         List<ReplicaDescriptor> replicas,
         long nextReplicaId) {
+    /**
+     * Where nodes lack, a range goes on with fewer voters, down to so many. Source:
+     * docs/reference/operations.md §3.
+     */
+    public static final int VOTERS_MIN = 3;
+
     public RangeDescriptor {
         replicas = List.copyOf(replicas);
     }

@@ -29,9 +29,6 @@ import java.util.TreeMap;
  * replacement.
  */
 final class ReplicateQueue implements StoreQueue {
-    /** No range is given fewer for want of nodes. Source: docs/reference/operations.md §3. */
-    private static final int VOTERS_MIN = 3;
-
     /**
      * A range holds up the others for so long at most. Source: CockroachDB
      * {@code kv.queue.process.guaranteed_time_budget}.
@@ -260,7 +257,7 @@ final class ReplicateQueue implements StoreQueue {
         int neededMax = staying.size() - (staying.size() + 1) % 2; // an odd number
         return !staying.contains(leaving)
                 && (others.containsAll(staying) || others.size() >= neededMax)
-                && staying.size() >= VOTERS_MIN
+                && staying.size() >= RangeDescriptor.VOTERS_MIN
                 && 2 * live > others.size();
     }
 

@@ -142,12 +142,13 @@ final class AdminVerbs {
     /** Judges the step by the checks before it. */
     private boolean isRefused(AdminVerb.Decommission verb, List<Leaving> all, Firing firing) {
         // What a run omits may be the node that was to join, and less of a file is nothing worse.
-        boolean isChecked = verb.checks() == AdminVerb.Decommission.Checks.ENABLED
-                && (verb.refusal().isPresent() || world.scenario().omitted().steps() == 0);
+        if (verb.checks() == AdminVerb.Decommission.Checks.SKIP
+                || verb.refusal().isEmpty() && world.scenario().omitted().steps() > 0) {
+            return false;
+        }
         Optional<String> refused = all.stream()
                 .map(Leaving::cluster)
                 .distinct()
-                .filter(cluster -> isChecked)
                 .map(cluster ->
                         new DecommissionCheck(cluster, nodes(all, cluster), nodes(marked, cluster)))
                 .flatMap(check -> check.refusal().stream())

@@ -8,6 +8,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
+import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.version.VersionRules;
@@ -75,13 +76,13 @@ final class SettingCheck {
      * Reports what no statement could have set in a virtual cluster that begins at that version.
      */
     void checkAtStart(SettingSpec setting, ClusterVersion active) {
-        if (setting.name().equals("version")) {
+        if (setting.name().equals(SettingNames.VERSION)) {
             context.report(
                     setting.position(),
                     Problem.Kind.MEANING,
                     "'version' is not set among the settings",
                     "write it beside 'settings', or use a 'finalize' step");
-        } else if (setting.name().equals("cluster.preserve_downgrade_option")) {
+        } else if (setting.name().equals(SettingNames.PRESERVE_DOWNGRADE)) {
             VersionRules.refusalToPreserve(setting.value(), active)
                     .ifPresent(why -> context.report(
                             setting.position(),

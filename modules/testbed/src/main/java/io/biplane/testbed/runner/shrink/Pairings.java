@@ -86,7 +86,7 @@ public record Pairings(List<Pair> pairs) {
 
     private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
         return heal.stepId()
-                .map(id -> id.equals(fault.id()) || id.equals(fault.group()))
+                .map(fault::isCalled)
                 .orElse(fault.verb().facts().heals() && fault.verb().effect() != Effect.ENDS);
     }
 

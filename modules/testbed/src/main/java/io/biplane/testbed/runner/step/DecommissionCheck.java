@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
  * somewhere to go. Source: docs/reference/operations.md §3; what differs is in docs/decisions/0397.
  */
 public final class DecommissionCheck {
-    /** Where nodes lack, a range goes on with fewer replicas, down to so many. */
-    private static final int VOTERS_MIN = 3;
-
     private final SimCluster cluster;
     private final List<NodeId> leaving;
     private final List<NodeId> marked;
@@ -74,6 +71,6 @@ public final class DecommissionCheck {
                 .count();
         long free = stores.stream().filter(node -> !range.isOn(node)).count();
         return !range.isChanging()
-                && staying + free < Math.min(range.replicas().size(), VOTERS_MIN);
+                && staying + free < Math.min(range.replicas().size(), RangeDescriptor.VOTERS_MIN);
     }
 }

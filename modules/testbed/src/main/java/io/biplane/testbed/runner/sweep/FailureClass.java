@@ -43,6 +43,11 @@ public record FailureClass(Kind kind, String name, String witness)
         /** Something that had to happen, and did not, or not often enough. */
         ABSENCE;
 
+        /** Whether it is of something that has to hold of any run, whatever its faults. */
+        public boolean isOfSafety() {
+            return compareTo(CHECK) <= 0;
+        }
+
         /** Whether a run is over when it is noticed. */
         public boolean endsRun() {
             return this == INVARIANT || this == EXCEPTION;
