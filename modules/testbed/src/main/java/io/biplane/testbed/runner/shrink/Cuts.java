@@ -101,18 +101,21 @@ public final class Cuts {
             return step;
         }
         Tree first = relinked(before.get(), gone);
-        if (first.at(AFTER).isPresent()) {
-            return with(step, first.at(AFTER).get(), AFTER);
-        }
-        Tree free = Overlay.without(Overlay.without(step, AFTER), StepKeys.WAIT.name());
-        long waitNanos = nanos(step, StepKeys.WAIT.name()).orElse(0);
+        String wait = StepKeys.WAIT.name();
+        Tree free = Overlay.without(Overlay.without(step, AFTER), wait);
+        // Sooner it would last longer, if another step ends it.
+        long waitNanos = nanos(first, wait).orElse(0)
+                + nanos(first, FOR).orElse(0)
+                + nanos(step, wait).orElse(0);
         if (waitNanos > 0 && nanos(first, AT).isPresent()) {
-            // Sooner it would last longer, if another step ends it.
-            long atNanos = nanos(first, AT).getAsLong() + nanos(first, FOR).orElse(0) + waitNanos;
+            long atNanos = nanos(first, AT).getAsLong() + waitNanos;
             return with(free, scalar(DurationText.print(atNanos)), AT);
         }
-        return Stream.of(AT, StepKeys.WHEN.name())
-                .flatMap(key -> first.at(key).map(trigger -> with(free, trigger, key)).stream())
+        Tree waiting = waitNanos > 0 && first.at(AT).isEmpty()
+                ? with(free, scalar(DurationText.print(waitNanos)), wait)
+                : free;
+        return Stream.of(AFTER, AT, StepKeys.WHEN.name())
+                .flatMap(key -> first.at(key).map(trigger -> with(waiting, trigger, key)).stream())
                 .findFirst()
                 .orElse(step);
     }

@@ -71,17 +71,27 @@ public record Pairings(List<Pair> pairs) {
         return new Pairings(pairs);
     }
 
-    /** A drain prepares the end of its node's process, a join prepares a decommission. */
+    /**
+     * A drain prepares the end of its node's process, a join prepares a decommission. A setting may
+     * prepare whatever disturbs, and so may a hand-over to a node that this spares, unless they are
+     * themselves a storm.
+     */
     private static boolean prepares(
             FaultWindow earlier, FaultWindow later, Function<String, TimelineStep> steps) {
-        Verb first = steps.apply(earlier.step()).verb();
-        Verb second = steps.apply(later.step()).verb();
+        TimelineStep before = steps.apply(earlier.step());
+        TimelineStep step = steps.apply(later.step());
+        Verb first = before.verb();
+        Verb second = step.verb();
+        boolean isApart = Collections.disjoint(earlier.machines(), later.machines());
+        boolean isHandOver = first instanceof AdminVerb.TransferLease
+                || first instanceof AdminVerb.TransferLeadership;
+        if (first instanceof AdminVerb.SetSetting || isHandOver && isApart) {
+            return !before.disturbs() && (step.disturbs() || second.effect() != Effect.NONE);
+        }
         boolean endsProcess =
                 second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
         return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
-                || first instanceof ProcessVerb.Drain
-                        && endsProcess
-                        && !Collections.disjoint(earlier.machines(), later.machines());
+                || first instanceof ProcessVerb.Drain && endsProcess && !isApart;
     }
 
     private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
@@ -93,8 +103,9 @@ public record Pairings(List<Pair> pairs) {
     /** Whether a verb brings back the nodes that a fault has taken. */
     private static boolean brings(Verb verb, TimelineStep fault) {
         Effect effect = fault.verb().effect();
+        boolean starts = verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES;
         return verb instanceof Remedy.Resume && effect == Effect.PAUSES
-                || verb instanceof ProcessVerb.Restart && ENDED_BY_A_START.contains(effect);
+                || starts && ENDED_BY_A_START.contains(effect);
     }
 
     /** Those of which a file has both steps. */
