@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,11 @@ record RunSql(String virtualCluster) implements Sql {
     private static final long PATIENCE_NANOS = 30_000_000_000L;
     /** Our choice: finer than a statement takes, so that an answer is seen when it is there. */
     private static final long LOOK_NANOS = 100_000L;
+
+    /** What has taken so long is looked for less often: still to a hundredth of its time. */
+    private static final long PROMPT_NANOS = 100_000_000L;
+
+    private static final long LATE_LOOK_NANOS = 1_000_000L;
 
     /** How a statement starts that begins or ends a transaction. */
     private static final Pattern BORDER = Pattern.compile(
@@ -109,13 +115,16 @@ record RunSql(String virtualCluster) implements Sql {
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
-        if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LOOK_NANOS)) {
+        if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LATE_LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
         }
         SimNode node = gateway(cluster).orElseThrow();
         AtomicReference<StatementResult> answer = new AtomicReference<>();
         request.send(node, address, answer::set);
-        if (!test.runUntil(() -> answer.get() != null, endNanos - test.nowNanos(), LOOK_NANOS)) {
+        BooleanSupplier isAnswered = () -> answer.get() != null;
+        long promptNanos = Math.min(PROMPT_NANOS, endNanos - test.nowNanos());
+        if (!test.runUntil(isAnswered, promptNanos, LOOK_NANOS)
+                && !test.runUntil(isAnswered, endNanos - test.nowNanos(), LATE_LOOK_NANOS)) {
             throw new AssertionError(node.name() + " has not answered within 30s: '" + sql
                     + "'; nobody knows whether it takes effect, which it may still do");
         }

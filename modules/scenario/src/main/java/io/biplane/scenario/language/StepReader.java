@@ -16,7 +16,9 @@ import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -42,6 +44,9 @@ public final class StepReader {
     private final Scenario run;
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
+
+    /** By what was typed: a condition asks again and again, and to read is to bind a scenario. */
+    private final Map<String, List<Target>> targets = new TreeMap<>();
 
     private long lastMicros = -1;
 
@@ -154,11 +159,12 @@ public final class StepReader {
      * @throws InvalidScenario with what is wrong with them
      */
     public List<Target> targets(String typed) throws InvalidScenario {
-        // Without the steps before: who is down has a name, too.
-        return parse(List.of(), "  - { at: 0s, id: targets, pause: " + typed + " }\n")
-                .verb()
-                .sides()
-                .get(0);
+        if (!targets.containsKey(typed)) {
+            // Without the steps before: who is down has a name, too.
+            String step = "  - { at: 0s, id: targets, pause: " + typed + " }\n";
+            targets.put(typed, parse(List.of(), step).verb().sides().get(0));
+        }
+        return targets.get(typed);
     }
 
     private TimelineStep parse(List<String> before, String step) throws InvalidScenario {
