@@ -429,7 +429,9 @@ final class Trial {
 
         /** A test may heal as the last thing it does; the nodes then get the time to start. */
         private void awaitEnds(DrivenRun run) {
-            long latest = run.nowNanos() + STARTING_NANOS_MAX;
+            long latest = run.nowNanos()
+                    + STARTING_NANOS_MAX
+                    + run.scenario().environment().slackNanos();
             while (run.nowNanos() < latest && isAnyEnding(run)) {
                 run.runUntil(run.nowNanos() + LOOK_NANOS);
             }

@@ -421,6 +421,10 @@ public final class Network {
         }
     }
 
+    Judgement judge(Packet packet) {
+        return rules.judge(packet.view(packet.from.hostName()));
+    }
+
     private void depart(Link link, Packet packet) {
         if (!rules.hasJudges()) {
             pass(link, packet, TcpSender.Passage.FREE);
@@ -451,7 +455,9 @@ public final class Network {
     private void pass(Link link, Packet packet, TcpSender.Passage passage) {
         TcpSender tcp = link.tcp(packet);
         boolean isReset = packet instanceof Packet.Lost;
-        if (tcp.isClear() && isWhole(link.from(), packet.to)
+        if (tcp.isClear()
+                        && isWhole(link.from(), packet.to)
+                        && (isReset || !tcp.isTooSlowToConnect(packet, passage))
                 || isReset && loss(link.from(), packet.to) < 1) {
             link.schedule(tcp, packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else if (!isReset) {

@@ -33,6 +33,9 @@ final class TcpSender extends SimEvent {
     /** Timeout of a connection's first packet. Source: Linux, {@code TCP_TIMEOUT_INIT}. */
     private static final long CONNECT_RTO_NANOS = 1_000_000_000L;
 
+    /** Three round trips of TCP and TLS. Source: CockroachDB {@code base.DialTimeout}. */
+    private static final int CONNECT_WAYS = 6;
+
     /** Whose connection it is. */
     enum Of {
         /** All that two processes tell each other. */
@@ -184,7 +187,10 @@ final class TcpSender extends SimEvent {
      */
     void send(Packet packet, Passage passage, boolean isLost) {
         Sent sent = new Sent(
-                packet, passage, network.loop().nowNanos(), isLost ? passage.reason() : reason());
+                packet,
+                passage,
+                network.loop().nowNanos(),
+                isLost || isTooSlowToConnect(packet, passage) ? passage.reason() : reason());
         boolean waits = timeouts > 0 || !unacknowledged.isEmpty() && isConnecting(packet.from);
         unacknowledged.add(sent);
         boolean isHeard = !waits && !isLost && transmit(sent, sent.missing);
@@ -216,6 +222,9 @@ final class TcpSender extends SimEvent {
      * @return whether an acknowledgement comes back
      */
     private boolean transmit(Sent sent, int segments) {
+        if (isTooSlowToConnect(sent.packet, sent.passage)) {
+            return false;
+        }
         double loss = isForgotten ? 1 : network.loss(from, to);
         int lost = 0;
         for (int i = 0; i < segments; i++) {
@@ -289,6 +298,26 @@ final class TcpSender extends SimEvent {
     /** Whether nothing can follow the first packet until that is answered. */
     private boolean isConnecting(Peer sender) {
         return sender.contact(to).isEmpty();
+    }
+
+    /**
+     * Whether a message needs a connection between two processes that the delays of rules leave no
+     * time to make. Each way is drawn for itself; those back are taken to be like those there.
+     */
+    boolean isTooSlowToConnect(Packet packet, Passage passage) {
+        if (passage.extraNanos() == 0 || of != Of.PROCESS || !isConnecting(packet.from)) {
+            return false;
+        }
+        long patienceNanos = network.connections().patienceNanos(packet.from, to);
+        // Nothing more is drawn for the delays that most runs have.
+        if (CONNECT_WAYS * passage.extraNanos() <= patienceNanos) {
+            return false;
+        }
+        long nanos = passage.extraNanos();
+        for (int way = 1; way < CONNECT_WAYS; way++) {
+            nanos += network.judge(packet).delayNanos();
+        }
+        return nanos > patienceNanos;
     }
 
     /** Tells the sender. One of several connections takes no other with it. */

@@ -11,9 +11,12 @@ import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.network.LinkSpec;
+import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.wire.WireCodecs;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +112,38 @@ class TcpTest {
                         IntStream.range(0, 20).mapToObj(i -> "m" + i).toList());
         assertThat(atMillis).allMatch(at -> at == 4_005);
         assertThat(told).isEmpty();
+    }
+
+    /** Six ways of 650 ms are less than the 4 s of a dial, six of 700 ms are more. */
+    @ParameterizedTest
+    @CsvSource({"650, 1", "700, 0"})
+    void when_aLinkIsSlow_then_aConnectionIsMadeOnlyIfThreeRoundTripsFitIntoItsTime(
+            long delayMs, int arrivals) {
+        simulation.network().delay(List.of("n1"), List.of("n2"), delayMs * MS);
+        sendAt(1_000, "over the one that stands");
+        simulation.at(3_000 * MS, n2::kill);
+        simulation.at(4_000 * MS, () -> n2.boot(services -> peer(services, "n1")));
+        sendAt(5_000, "over a new one");
+        simulation.runUntil(20 * SECONDS);
+        assertThat(arrived).startsWith("over the one that stands").hasSize(1 + arrivals);
+        assertThat(told.contains("n1@9000")).isEqualTo(arrivals == 0);
+    }
+
+    @Test
+    void when_oneWayOfADialIsSlow_then_thereIsTimeForTheOthers() {
+        long[] next = {900 * MS};
+        simulation.at(3_000 * MS, n2::kill);
+        simulation.at(4_000 * MS, () -> n2.boot(services -> peer(services, "n1")));
+        simulation.at(
+                4_500 * MS,
+                () -> simulation.network().add("spike", packet -> {
+                    long nanos = next[0];
+                    next[0] = MS;
+                    return new PacketVerdict.Delay(nanos, true);
+                }));
+        sendAt(5_000, "late");
+        simulation.runUntil(20 * SECONDS);
+        assertThat(atMillis).containsExactly(5_905L);
     }
 
     /** Both ends take it for standing; the one that sends finds out after its own time. */

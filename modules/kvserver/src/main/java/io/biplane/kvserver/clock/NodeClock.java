@@ -334,8 +334,18 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
      * {@code rpc/heartbeat.go}.
      */
     private void endHungConnections() {
-        for (NodeId peer : remote.hung(setup.services().monotonicNanos())) {
+        long nowNanos = setup.services().monotonicNanos();
+        followMoves(nowNanos);
+        // A connection is one with an address, and nothing tells that it is over but its pings.
+        remote.takeHungAddresses(nowNanos).forEach(setup.services().transport()::disconnect);
+        for (NodeId peer : remote.hung(nowNanos)) {
             setup.nodes().address(peer).ifPresent(setup.services().transport()::disconnect);
+        }
+    }
+
+    private void followMoves(long nowNanos) {
+        for (NodeId peer : setup.nodes().peers()) {
+            setup.nodes().address(peer).ifPresent(address -> remote.isAt(peer, address, nowNanos));
         }
     }
 
@@ -352,6 +362,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
 
     private void pingAll() {
         long nowNanos = setup.services().monotonicNanos();
+        followMoves(nowNanos);
         for (NodeId peer : setup.nodes().peers()) {
             long number = remote.ping(peer, nowNanos);
             String address =

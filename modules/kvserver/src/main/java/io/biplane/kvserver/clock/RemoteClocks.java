@@ -26,9 +26,15 @@ final class RemoteClocks {
      */
     private static final int ROUND_TRIP_MAX_TOLERATED = 2;
 
+    /** Two rounds of pings: an answer counts for so long, however short the timeout is. */
+    private static final long FRESH_NANOS_MIN = 2_000_000_000L;
+
     private final long toleratedNanos;
     private final long silenceNanos;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+
+    /** Addresses that peers have left, and since when a ping has had no answer there. */
+    private final TreeMap<String, Long> left = new TreeMap<>();
 
     private boolean wasAnswered;
 
@@ -36,6 +42,9 @@ final class RemoteClocks {
     private static final class Peer {
         /** Number of the last ping, from 1. */
         private long lastPing;
+
+        /** Where pings go; empty before that is known. */
+        private String address = "";
 
         /** Of the last ten pings, those that told something; oldest first. */
         private final ArrayDeque<Measured> window = new ArrayDeque<>();
@@ -116,6 +125,26 @@ final class RemoteClocks {
         this.silenceNanos = silenceNanos;
     }
 
+    /** A peer is at an address now; what is unanswered counts against the one that it has left. */
+    void isAt(NodeId node, String address, long nowNanos) {
+        Peer peer = peers.computeIfAbsent(node, any -> new Peer());
+        if (!peer.address.isEmpty() && !peer.address.equals(address)) {
+            left.put(peer.address, peer.hasAnswered() ? nowNanos : peer.unanswered.peekFirst());
+            peer.unanswered.clear();
+        }
+        peer.address = address;
+        left.remove(address);
+    }
+
+    /** Addresses that peers have left and that count as {@link #hung} now; each is told once. */
+    List<String> takeHungAddresses(long nowNanos) {
+        List<String> hung = left.keySet().stream()
+                .filter(address -> nowNanos - left.get(address) >= silenceNanos)
+                .toList();
+        hung.forEach(left::remove);
+        return hung;
+    }
+
     /** A ping goes out now; its number, to come back with the answer. */
     long ping(NodeId to, long nowNanos) {
         Peer peer = peers.computeIfAbsent(to, node -> new Peer());
@@ -180,7 +209,8 @@ final class RemoteClocks {
     }
 
     private boolean isMeasured(Peer peer, long nowNanos) {
-        return !peer.window.isEmpty() && nowNanos - peer.heardAtNanos < silenceNanos;
+        return !peer.window.isEmpty()
+                && nowNanos - peer.heardAtNanos < Math.max(silenceNanos, FRESH_NANOS_MIN);
     }
 
     /** Whether all peers have answered their last ping. */

@@ -254,8 +254,13 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
                 && other.actual().isPresent()) {
             LivenessRecord found = read(other.actual().get());
             own = own.withFound(found);
-            adopt(List.of(found));
-            sendHeartbeat();
+            if (isAlreadyLive(heartbeat)) {
+                attempt = 0;
+                announce(found);
+            } else {
+                adopt(List.of(found));
+                sendHeartbeat();
+            }
         } else if (reply instanceof BatchReply.Ambiguous) {
             // What has landed may be an older one, which runs out sooner. Source: CockroachDB,
             // isErrRetryLiveness.
@@ -263,6 +268,19 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         } else {
             failed();
         }
+    }
+
+    /**
+     * Whether the record that was found stands for a heartbeat: it is hardly older, and no time is
+     * left for another round trip, which would spoil the condition of the next attempt. Source:
+     * CockroachDB, {@code errNodeAlreadyLive}.
+     */
+    private boolean isAlreadyLive(Heartbeat heartbeat) {
+        long halfNanos = setup.config().liveness().heartbeatNanos() / 2;
+        Timestamp expiration = heartbeat.wanted().expiration();
+        Timestamp sent = expiration.plusNanos(-setup.config().liveness().expirationNanos());
+        return setup.clock().peek().isAfter(sent.plusNanos(halfNanos))
+                && own.isStoredBeyond(expiration.plusNanos(-halfNanos));
     }
 
     private void announce(LivenessRecord stored) {

@@ -38,6 +38,11 @@ record OwnRecord(
         return claimedEpoch != 0 && record.epoch() >= claimedEpoch;
     }
 
+    /** Whether what is stored is what this process wants, and lasts beyond an instant. */
+    boolean isStoredBeyond(Timestamp instant) {
+        return started() && stored.get().isLive(instant) && stored.get().draining() == draining;
+    }
+
     /** The record to store, alive until {@code expiration}. */
     LivenessRecord wanted(Timestamp expiration) {
         LivenessRecord base = stored.orElse(LivenessRecord.initial(node));

@@ -10,6 +10,7 @@ import io.biplane.kernel.host.WireMessage;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.peer.Admission.Process;
+import io.biplane.settings.kv.KvConfig.RoutingTimings;
 
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,16 +23,19 @@ import java.util.function.Supplier;
  * one that hears that it is decommissioned.
  */
 public final class PeerPolicy implements ConnectionPolicy {
-    /**
-     * Between nodes. Sources: docs/reference/operations.md §1 (dial timeout 4 s); CockroachDB
-     * {@code rpc/keepalive.go} (10 s, which gRPC sets as {@code TCP_USER_TIMEOUT}).
-     */
-    private static final ConnectionTimeouts TIMEOUTS =
-            new ConnectionTimeouts(4_000_000_000L, 10_000_000_000L);
+    /** Source: CockroachDB {@code rpc/keepalive.go}; gRPC sets it as {@code TCP_USER_TIMEOUT}. */
+    private static final long UNACKNOWLEDGED_NANOS = 10_000_000_000L;
 
-    private final ClusterId cluster;
-    private final ClusterVersion binary;
-    private final Supplier<ClusterVersion> active;
+    /**
+     * What a process says of itself.
+     *
+     * @param active version it works by now
+     */
+    public record Identity(
+            ClusterId cluster, ClusterVersion binary, Supplier<ClusterVersion> active) {}
+
+    private final Identity identity;
+    private final ConnectionTimeouts timeouts;
     private final AddressBook nodes;
     private final HostServices services;
     private final Consumer<String> outcast;
@@ -45,20 +49,17 @@ public final class PeerPolicy implements ConnectionPolicy {
     /**
      * A policy of a process that has just begun.
      *
-     * @param active version the process works by now
      * @param outcast called with the reason when most of the cluster refuses the process; may be
      *     called more than once, and must do no more than tell an actor
      */
     public PeerPolicy(
-            ClusterId cluster,
-            ClusterVersion binary,
-            Supplier<ClusterVersion> active,
+            Identity identity,
+            RoutingTimings timings,
             AddressBook nodes,
             HostServices services,
             Consumer<String> outcast) {
-        this.cluster = cluster;
-        this.binary = binary;
-        this.active = active;
+        this.identity = identity;
+        this.timeouts = new ConnectionTimeouts(timings.dialTimeoutNanos(), UNACKNOWLEDGED_NANOS);
         this.nodes = nodes;
         this.services = services;
         this.outcast = outcast;
@@ -66,18 +67,18 @@ public final class PeerPolicy implements ConnectionPolicy {
 
     @Override
     public ConnectionTimeouts timeouts() {
-        return TIMEOUTS;
+        return timeouts;
     }
 
     @Override
     public Handshake handshake(String host) {
         return new Handshake(
-                cluster,
+                identity.cluster(),
                 nodes.self(),
                 nodes.process().incarnation(),
                 wanted(host),
-                binary,
-                active.get());
+                identity.binary(),
+                identity.active().get());
     }
 
     /** Nobody in particular where another node has spoken than the one that is known there. */
@@ -98,10 +99,11 @@ public final class PeerPolicy implements ConnectionPolicy {
             known.put(from.says().node(), from);
             speakers.put(host, from.says().node());
             refusedBy.remove(from.says().node());
-            // It has to show itself again, and is refused then.
-            before.map(Process::host)
-                    .filter(other -> !other.equals(host))
-                    .ifPresent(services.transport()::disconnect);
+            if (before.filter(other -> !other.host().equals(host)).isPresent()) {
+                // If that one still runs it has to show itself again, and is refused then. If not,
+                // its connection stands until its pings have had no answer for long enough.
+                services.transport().policy(this);
+            }
         }
         return refusal.map(refused -> refused);
     }

@@ -150,9 +150,11 @@ final class EdgeCluster implements AutoCloseable {
         ActorRef<String> end = context.spawn(ending(services), "end");
         services.transport()
                 .policy(new PeerPolicy(
-                        clusters.getOrDefault(self, CLUSTER),
-                        binaries.getOrDefault(self, ClusterVersion.LEADER_LEASES),
-                        () -> ClusterVersion.LEADER_LEASES,
+                        new PeerPolicy.Identity(
+                                clusters.getOrDefault(self, CLUSTER),
+                                binaries.getOrDefault(self, ClusterVersion.LEADER_LEASES),
+                                () -> ClusterVersion.LEADER_LEASES),
+                        KvConfig.defaults().routing(),
                         book,
                         services,
                         end::tell));

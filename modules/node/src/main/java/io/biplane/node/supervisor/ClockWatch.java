@@ -38,9 +38,8 @@ record ClockWatch(
         nodes.remove(memory.tombstones());
         services.transport()
                 .policy(new PeerPolicy(
-                        seat.cluster(),
-                        boot.binary(),
-                        memory::version,
+                        new PeerPolicy.Identity(seat.cluster(), boot.binary(), memory::version),
+                        config.routing(),
                         nodes,
                         services,
                         reason -> context.getSelf()

@@ -44,11 +44,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
      * read. Our choice.
      */
     private static final Duration REFRESH_LIMIT = Duration.ofMillis(500);
-    /**
-     * How long a node may take to say that it knows a version. Source: RPC network timeout 2 s,
-     * twice, and a sync.
-     */
-    private static final Duration VERSION_LIMIT = Duration.ofSeconds(5);
+    /** How long a statement waits to see its own setting. Source: {@code waitForSettingUpdate}. */
+    private static final Duration SETTING_LIMIT = Duration.ofSeconds(10);
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     /** Source: docs/reference/virtual-clusters.md §4: limit 10 min, back-off up to 10 s. */
@@ -114,6 +111,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
      * @param watch reads the system's rows
      * @param raise has this node work by a version, and calls back when it is durable
      * @param clock by which leases expire
+     * @param dialTimeoutNanos how long it may take to connect
      * @param services the machine
      */
     record Setup(
@@ -123,7 +121,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             ActorRef<ControlWatch.Command> watch,
             Raise raise,
             HybridClock clock,
+            long dialTimeoutNanos,
             HostServices services) {
+        /** How long a node may take to say that it knows a version: a dial and a sync. */
+        Duration versionLimit() {
+            return Duration.ofNanos(dialTimeoutNanos).plusSeconds(1);
+        }
+
         NodeId self() {
             return nodes.self();
         }
@@ -221,6 +225,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         } else if (request == CoordinatorPort.RefreshOwn.INSTANCE
                 || request instanceof CoordinatorPort.WaitForOneVersion) {
             refresh(question, question.tenant());
+        } else if (request == CoordinatorPort.WaitForSetting.INSTANCE) {
+            waitForSetting(question);
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
             askAll(question, new PeerRequest.Bump(raise.to()));
         } else if (request instanceof CoordinatorPort.ValidateStorageVersion validate) {
@@ -230,7 +236,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                     question,
                     reach.nodes(),
                     new PeerRequest.IsUp(question.tenant()),
-                    VERSION_LIMIT,
+                    setup.versionLimit(),
                     (missing, down) -> answer(question, refusal(missing, new TreeMap<>())));
         } else if (request instanceof CoordinatorPort.AwaitStopped) {
             long untilNanos = setup.services().monotonicNanos() + STOP_LIMIT_NANOS;
@@ -248,10 +254,25 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 (missing, refusals) -> answer(question, Optional.empty()));
     }
 
+    private void waitForSetting(CoordinatorClient.Question question) {
+        PeerRequest.Question rows = new PeerRequest.RefreshRows(question.tenant());
+        RoundEnd end = (missing, refusals) -> answer(
+                question,
+                Optional.of(CoordinatorPort.WaitForSetting.TIMED_OUT)
+                        .filter(text -> missing.contains(setup.self())));
+        ask(question, setup.nodes().members(), rows, REFRESH_LIMIT, (missing, refusals) -> {
+            if (missing.contains(setup.self())) {
+                ask(question, List.of(setup.self()), rows, SETTING_LIMIT.minus(REFRESH_LIMIT), end);
+            } else {
+                end.on(missing, refusals);
+            }
+        });
+    }
+
     /** Again while nodes join: one that was not asked may not know the version. */
     private void askAll(CoordinatorClient.Question question, PeerRequest.Question what) {
         List<NodeId> asked = setup.nodes().members();
-        ask(question, asked, what, VERSION_LIMIT, (missing, refusals) -> {
+        ask(question, asked, what, setup.versionLimit(), (missing, refusals) -> {
             Optional<String> refusal = refusal(missing, refusals);
             if (refusal.isEmpty() && !asked.containsAll(setup.nodes().members())) {
                 askAll(question, what);

@@ -27,6 +27,7 @@ import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
+import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -199,7 +200,11 @@ final class NodeParts {
     }
 
     private long maxOffsetNanos() {
-        return boot.kv().settings().config().maxOffsetNanos();
+        return config().maxOffsetNanos();
+    }
+
+    private KvConfig config() {
+        return boot.kv().settings().config();
     }
 
     private KvPort.Setup systemPort() {
@@ -221,6 +226,7 @@ final class NodeParts {
                 watch,
                 this::raise,
                 clock.clock(),
+                config().routing().dialTimeoutNanos(),
                 services);
     }
 
@@ -234,6 +240,7 @@ final class NodeParts {
                         this::client,
                         kv.views().clock(),
                         maxOffsetNanos(),
+                        config().routing().sendTimeoutNanos(),
                         ids,
                         seat.lastTenant(),
                         this::isLive),

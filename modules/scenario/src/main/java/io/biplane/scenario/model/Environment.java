@@ -24,4 +24,14 @@ public record Environment(
         ProcessSpec processes,
         boolean lockstep,
         boolean exploresInterleavings,
-        Optional<Fork> fork) {}
+        Optional<Fork> fork) {
+    /**
+     * How much longer than with the default timings it may take until a node is back and its ranges
+     * are served; not negative. Whoever waits for that waits so much longer.
+     */
+    public long slackNanos() {
+        long own = processes.start().maxNanos() + timings.failoverNanos();
+        long usual = ProcessSpec.START_DEFAULT.maxNanos() + KvConfig.defaults().failoverNanos();
+        return Math.max(0, own - usual);
+    }
+}

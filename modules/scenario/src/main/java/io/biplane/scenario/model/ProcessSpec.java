@@ -13,6 +13,10 @@ import java.util.Set;
  * @param buggify points of their code at which something legal but rare may happen
  */
 public record ProcessSpec(Latency.Uniform start, Balancer balancer, Set<BuggifyPoint> buggify) {
+    /** As the key {@code start} says. */
+    public static final Latency.Uniform START_DEFAULT =
+            new Latency.Uniform(2_000_000_000L, 4_000_000_000L);
+
     /**
      * A load balancer.
      *

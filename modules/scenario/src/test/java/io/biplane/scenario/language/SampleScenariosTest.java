@@ -8,6 +8,7 @@ import io.biplane.scenario.model.Scenario;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +63,18 @@ class SampleScenariosTest {
         ScenarioFile copy = ScenarioFile.parse("x.yaml", original.expanded(1), Overrides.NONE);
 
         assertThat(withoutMarks(copy.scenarios(1))).isEqualTo(withoutMarks(original.scenarios(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"range_lease: 60s, 4", "raft_election_ticks: 10, 10", "raft_tick: 250ms, 2"})
+    void when_timingsAreWritten_then_aLeaseIsWaitedForTwoElectionTimeouts(
+            String timing, long seconds) throws Exception {
+        String text = "scenario: x\nclusters: { e: { nodes: 3 } }\ntimings: { " + timing + " }";
+        Scenario scenario =
+                ScenarioFile.parse("x.yaml", text, Overrides.NONE).scenarios(1).get(0);
+
+        assertThat(scenario.environment().timings().leases().acquisitionTimeoutNanos())
+                .isEqualTo(seconds * 1_000_000_000L);
     }
 
     @Test

@@ -29,6 +29,13 @@ public record KvConfig(
         return clocks.maxOffsetNanos();
     }
 
+    /** A connection that hangs, a lease that runs out and an election, one after the other. */
+    public long failoverNanos() {
+        return routing.sendTimeoutNanos()
+                + Math.max(leases.durationNanos(), liveness.supportNanos())
+                + 2 * raft.electionNanos();
+    }
+
     /** The modelled system's defaults. Source: docs/reference/operations.md §1. */
     public static KvConfig defaults() {
         return new KvConfig(
@@ -105,7 +112,7 @@ public record KvConfig(
      *
      * @param durationNanos life of an expiration lease, 6 s
      * @param renewalNanos it is extended when so much has passed, 3 s
-     * @param acquisitionTimeoutNanos longest attempt to get a lease, 4 s
+     * @param acquisitionTimeoutNanos longest attempt to get a lease, 4 s: two election timeouts
      */
     public record LeaseTimings(
             long durationNanos, long renewalNanos, long acquisitionTimeoutNanos) {
@@ -174,6 +181,14 @@ public record KvConfig(
         static RoutingTimings defaults() {
             return new RoutingTimings(
                     6 * Nanos.SECONDS, Nanos.SECONDS, 50 * Nanos.MILLIS, Nanos.SECONDS);
+        }
+
+        /**
+         * How long it may take to connect: two network timeouts, where a send has three. Source:
+         * CockroachDB {@code base.DialTimeout}.
+         */
+        public long dialTimeoutNanos() {
+            return Math.max(1, sendTimeoutNanos / 3 * 2);
         }
     }
 

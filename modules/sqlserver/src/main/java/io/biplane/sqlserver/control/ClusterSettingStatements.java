@@ -10,6 +10,7 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
@@ -45,9 +46,6 @@ final class ClusterSettingStatements {
                 value.filter(any -> setting.name().equals(SettingNames.PRESERVE_DOWNGRADE));
         preserved.ifPresent(version -> VersionStatements.checkPreserved(version, server.version()));
         Key key = SystemTables.setting(server.tenant(), setting.name());
-        CoordinatorPort.Request refresh = isSystem
-                ? CoordinatorPort.RefreshSystem.INSTANCE
-                : CoordinatorPort.RefreshOwn.INSTANCE;
 
         return Transactions.run(
                         context.kv(),
@@ -56,8 +54,10 @@ final class ClusterSettingStatements {
                                                 transaction, server.tenant(), preserved.get())
                                         .flatMap(fits -> write(transaction, key, value))
                                 : write(transaction, key, value))
-                .flatMap(done -> Transactions.published(context, refresh))
-                .then(done -> emit(context, server.name(), setting, value));
+                .flatMap(done -> context.coordinator().ask(CoordinatorPort.WaitForSetting.INSTANCE))
+                // The row is written, whoever has read it.
+                .then(refusal -> emit(context, server.name(), setting, value))
+                .map(refusal -> Transactions.done(refusal, SqlState.UNCATEGORIZED));
     }
 
     static Promise<ControlReply> override(

@@ -32,6 +32,18 @@ public interface CoordinatorPort {
     }
 
     /**
+     * One of its settings changed: as {@link RefreshOwn}, and refused if the asker's own server has
+     * not read it within ten seconds. Source: CockroachDB {@code waitForSettingUpdate}.
+     */
+    enum WaitForSetting implements Request {
+        INSTANCE;
+
+        /** The refusal. */
+        public static final String TIMED_OUT =
+                "setting updated but timed out waiting to read new value";
+    }
+
+    /**
      * A descriptor has been replaced: as {@link RefreshOwn}, and answered when each of these
      * servers has read it or lost its lease. Source: CockroachDB
      * {@code lease.Manager.WaitForOneVersion}.

@@ -25,8 +25,11 @@ import java.util.function.Function;
  * {@code system.tenants}.
  */
 final class Transactions {
-    /** Attempts before a conflict is reported. Our choice: the rows are few and conflicts rare. */
-    private static final int ATTEMPTS_MAX = 5;
+    /**
+     * Attempts before a conflict is reported. Our choice: most statements read a whole table, so of
+     * those that begin together one commits in each round.
+     */
+    private static final int ATTEMPTS_MAX = 100;
 
     private static final int PAGE_ROWS = 1_000;
 
@@ -54,7 +57,10 @@ final class Transactions {
         if (end instanceof CommitResult.Refused refused) {
             throw new SqlException(refused.error());
         }
-        throw new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + end);
+        String reason = end instanceof CommitResult.Conflict conflict
+                ? conflict.reason()
+                : "a row has changed meanwhile";
+        throw new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason);
     }
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */
@@ -115,8 +121,13 @@ final class Transactions {
 
     /** {@code Done}, unless the node refused. */
     static ControlReply done(Optional<String> refusal) {
+        return done(refusal, SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+    }
+
+    /** The same with another code for the refusal. */
+    static ControlReply done(Optional<String> refusal, SqlState state) {
         if (refusal.isPresent()) {
-            throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, refusal.get());
+            throw new SqlException(state, refusal.get());
         }
         return ControlReply.Done.DONE;
     }

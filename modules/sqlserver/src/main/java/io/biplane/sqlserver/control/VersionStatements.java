@@ -56,9 +56,9 @@ public final class VersionStatements {
      */
     public static Promise<ControlReply> raise(ControlContext context, ClusterVersion to) {
         ServerView server = context.server();
+        // Who has stored the version may have died before he told anybody.
         Promise<ControlReply> raised = current(context)
-                .flatMap(from ->
-                        to.equals(from) ? publishedAgain(context) : checked(context, from, to));
+                .flatMap(from -> to.equals(from) ? published(context) : checked(context, from, to));
         return raised.recover(error -> {
             server.services()
                     .emit(new SqlServerChange.FinalizationRefused(server.name(), error.message()));
@@ -66,13 +66,11 @@ public final class VersionStatements {
         });
     }
 
-    /** Who has stored the version may have died before he told anybody. */
-    private static Promise<ControlReply> publishedAgain(ControlContext context) {
-        return Transactions.published(
-                context,
-                context.server().tenant().isSystem()
-                        ? CoordinatorPort.RefreshSystem.INSTANCE
-                        : CoordinatorPort.RefreshOwn.INSTANCE);
+    /** The version is raised, also if its own server is too slow to see that. */
+    private static Promise<ControlReply> published(ControlContext context) {
+        return context.coordinator()
+                .ask(CoordinatorPort.WaitForSetting.INSTANCE)
+                .map(late -> ControlReply.Done.DONE);
     }
 
     /** The active version as stored, not as cached. */
@@ -123,8 +121,7 @@ public final class VersionStatements {
                         context.coordinator().ask(new CoordinatorPort.RaiseStorageVersion(to)))
                 .map(Transactions::done)
                 .flatMap(done -> write(context, from, to))
-                .flatMap(done ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
+                .flatMap(done -> published(context));
     }
 
     /** Versions of the virtual clusters that are served, by name. */
@@ -172,8 +169,7 @@ public final class VersionStatements {
                 .map(Transactions::done)
                 .flatMap(reached -> fence(context, from, to))
                 .flatMap(fenced -> write(context, from, to))
-                .flatMap(done ->
-                        Transactions.published(context, CoordinatorPort.RefreshOwn.INSTANCE));
+                .flatMap(done -> published(context));
     }
 
     /** Binaries of the virtual cluster's SQL servers whose sessions have not expired, by node. */

@@ -39,10 +39,8 @@ import java.util.function.LongSupplier;
  * whether it takes new ones.
  */
 public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
-    /** Source: docs/reference/operations.md §1, RPC ping and RPC timeout. */
+    /** Source: docs/reference/operations.md §1, RPC ping. */
     private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
-
-    private static final long PING_TIMEOUT_NANOS = 6_000_000_000L;
 
     private final TimerScheduler<Command> timers;
     private final Setup setup;
@@ -106,6 +104,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
      * @param name of the virtual cluster
      * @param registry shared with the server and its sessions
      * @param rowIds source of {@code unique_rowid()}
+     * @param pingTimeoutNanos a peer that answers no ping for so long is given up
      * @param onFlowsChanged told when a flow of another node has ended
      * @param onInstancesChanged told when other servers have come, gone or changed
      */
@@ -117,6 +116,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
             LongSupplier rowIds,
             SqlCostModel costs,
             HostServices services,
+            long pingTimeoutNanos,
             Runnable onFlowsChanged,
             Runnable onInstancesChanged) {
         NodeId self() {
@@ -364,7 +364,7 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         isPinging = false;
         FlowPeers peers = setup.registry().peers();
         long now = setup.services().monotonicNanos();
-        for (NodeId node : peers.overdue(now - PING_TIMEOUT_NANOS)) {
+        for (NodeId node : peers.overdue(now - setup.pingTimeoutNanos())) {
             // Should it only be slow, its workers would wait for credit for ever.
             cancelGivenBefore(Long.MAX_VALUE, node, "no answer from " + node);
         }

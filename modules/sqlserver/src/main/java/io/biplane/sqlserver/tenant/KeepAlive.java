@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * sessions of a server are probed in one round. Source: CockroachDB {@code tcp_keepalive.go}.
  */
 final class KeepAlive {
-    private static final Setting<Duration> INTERVAL =
+    static final Setting<Duration> INTERVAL =
             Setting.duration("server.sql_tcp_keep_alive.interval", SettingScope.APPLICATION);
     private static final Setting<Long> COUNT =
             Setting.integer("server.sql_tcp_keep_alive.count", SettingScope.APPLICATION);

@@ -30,7 +30,7 @@ final class StatisticsFlush {
 
     private static final Setting<Boolean> ENABLED =
             Setting.bool("sql.stats.flush.enabled", SettingScope.APPLICATION);
-    private static final Setting<Duration> INTERVAL =
+    static final Setting<Duration> INTERVAL =
             Setting.duration("sql.stats.flush.interval", SettingScope.APPLICATION);
 
     /**

@@ -14,6 +14,7 @@ import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.route.KvClient;
+import io.biplane.settings.registry.Setting;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ddl.CatalogCache;
@@ -159,6 +160,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 environment::uniqueRowId,
                 setup.costs(),
                 setup.services(),
+                setup.storage().rpcTimeoutNanos(),
                 () -> self.tell(TenantServerProtocol.News.FLOW_ENDED),
                 () -> self.tell(TenantServerProtocol.News.INSTANCES_CHANGED));
     }
@@ -194,6 +196,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 .onMessageEquals(TenantServerProtocol.News.FLOW_ENDED, this::advanceIfDraining)
                 .onMessageEquals(
                         TenantServerProtocol.News.INSTANCES_CHANGED, this::onInstancesChanged)
+                .onMessageEquals(TenantServerProtocol.News.INTERVAL_CHANGED, this::beginIntervals)
                 .onMessageEquals(TenantServerProtocol.Drain.INSTANCE, this::onDrain)
                 .onMessageEquals(TenantServerProtocol.Crash.INSTANCE, this::onCrash)
                 .build();
@@ -285,9 +288,13 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         repeat(TenantServerProtocol.Timer.REFRESH, REFRESH_INTERVAL);
         repeat(TenantServerProtocol.Timer.HEARTBEAT, HEARTBEAT_INTERVAL);
         repeat(TenantServerProtocol.Timer.UPGRADE, UPGRADE_INTERVAL);
-        timers.startSingleTimer(TenantServerProtocol.Timer.STATISTICS, statistics.untilNext());
-        timers.startSingleTimer(
-                TenantServerProtocol.Timer.KEEP_ALIVE, sessions.keepAlive().interval());
+        beginIntervals();
+        ActorRef<TenantServerProtocol.Command> self = getContext().getSelf();
+        for (Setting<Duration> interval : List.of(StatisticsFlush.INTERVAL, KeepAlive.INTERVAL)) {
+            state.live()
+                    .onChange(
+                            interval, any -> self.tell(TenantServerProtocol.News.INTERVAL_CHANGED));
+        }
         instance.signOn().then(answered -> readIf(reads.onChange()));
         instance.gossip(false);
         parent.events()
@@ -297,6 +304,16 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                                 .messageAdapter(
                                         ConnectProtocol.ToServer.class,
                                         TenantServerProtocol.Connect::new)));
+    }
+
+    /** Anew when one is set: the old one may be ten minutes. */
+    private Behavior<TenantServerProtocol.Command> beginIntervals() {
+        if (!state.isLeaving()) {
+            timers.startSingleTimer(TenantServerProtocol.Timer.STATISTICS, statistics.untilNext());
+            timers.startSingleTimer(
+                    TenantServerProtocol.Timer.KEEP_ALIVE, sessions.keepAlive().interval());
+        }
+        return this;
     }
 
     private void repeat(TenantServerProtocol.Timer timer, Duration interval) {

@@ -71,7 +71,8 @@ public final class TenantServerProtocol {
     @TraceName("tenant-server.news")
     enum News implements Command {
         FLOW_ENDED,
-        INSTANCES_CHANGED
+        INSTANCES_CHANGED,
+        INTERVAL_CHANGED
     }
 
     @TraceName("tenant-server.timer")

@@ -47,6 +47,7 @@ public record TenantServerSetup(
      * @param client behaviour of the client of one tenant
      * @param clock the node's
      * @param maxOffsetNanos greatest difference of two nodes' clocks
+     * @param rpcTimeoutNanos a peer that answers no ping for so long is given up
      * @param ids names transactions
      * @param lastTenant the highest virtual cluster whose keyspace ends at a range border
      * @param isLive whether a node's liveness record, as known here, has not run out
@@ -55,6 +56,7 @@ public record TenantServerSetup(
             BiFunction<TenantId, LiveSettings, Behavior<KvClient.Command>> client,
             HybridClock clock,
             long maxOffsetNanos,
+            long rpcTimeoutNanos,
             ProcessIds ids,
             TenantId lastTenant,
             Predicate<NodeId> isLive) {}

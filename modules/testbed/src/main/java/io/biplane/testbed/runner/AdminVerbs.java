@@ -14,6 +14,7 @@ import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
+import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
@@ -48,6 +49,8 @@ final class AdminVerbs {
 
     /** A server that drains refuses in no time, and may be the only one. Our choice. */
     private static final long TURNED_AWAY_NANOS = 1_000_000_000L;
+
+    private static final String NOT_REFUSED = "was not refused";
 
     private final World world;
     private final TargetResolver targets;
@@ -108,6 +111,7 @@ final class AdminVerbs {
             }
         }
         if (all.isEmpty()) {
+            verb.refusal().ifPresent(one -> firing.demands(one, Optional.empty(), NOT_REFUSED));
             firing.progress().complete(); // what it does nothing to was told already
             return;
         }
@@ -156,8 +160,10 @@ final class AdminVerbs {
         VerbExecutor.Progress progress = firing.progress();
         refused.ifPresent(text -> progress.refused());
         if (verb.refusal().isPresent()) {
-            firing.demands(verb.refusal().get(), refused, "was not refused");
+            firing.demands(verb.refusal().get(), refused, NOT_REFUSED);
         } else if (refused.isPresent()) {
+            // For runs that are held to safety alone, which judge no step's answer.
+            progress.missed(StepOutcome.Ending.NO_EFFECT, "it was refused");
             progress.check(
                     Outcome.BROKEN,
                     firing.demand(),
@@ -382,9 +388,9 @@ final class AdminVerbs {
 
     /** Whether nobody knows what became of the statement, and that is not what the step expects. */
     private static boolean isLost(SqlError error, Firing firing) {
-        return error.state() == SqlState.CONNECTION_FAILURE
-                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
-                        && !isWanted(error, firing);
+        boolean isOpen = error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                || error.message().equals(CoordinatorPort.WaitForSetting.TIMED_OUT);
+        return error.state() == SqlState.CONNECTION_FAILURE || isOpen && !isWanted(error, firing);
     }
 
     /**

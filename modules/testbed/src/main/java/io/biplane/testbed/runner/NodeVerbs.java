@@ -487,9 +487,9 @@ final class NodeVerbs {
             progress.check(
                     Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());
         } else if (!node.isReady()) {
-            progress.check(Outcome.BROKEN, name, node.name() + " did not come up within 60 s");
+            progress.check(Outcome.BROKEN, name, starts.lateness(node));
         } else if (!firing.step().verb().facts().fault()) {
-            node.serverRefusal().ifPresent(why -> firing.missed(StepOutcome.Ending.NO_EFFECT, why));
+            node.serverRefusal().ifPresent(why -> firing.missed(StepOutcome.Ending.IN_PART, why));
         }
     }
 }

@@ -452,7 +452,9 @@ final class VariantRun implements AutoCloseable {
     private void recover(VerbExecutor executor, TargetResolver targets) {
         executor.end();
         ClusterHealth health = health(targets);
-        long latest = simulation().nowNanos() + RECOVERY_NANOS;
+        long latest = simulation().nowNanos()
+                + RECOVERY_NANOS
+                + scenario.environment().slackNanos();
         while (simulation().nowNanos() < latest && (loads.areAwaiting() || !health.isWhole())) {
             simulation().runFor(SECOND_NANOS);
         }

@@ -180,8 +180,11 @@ final class VerbExecutor {
                 targets::nameOf,
                 disruptions::awaited,
                 faults::isCollecting);
-        Starts starts =
-                new Starts(world.clusters(), world.simulation()::nowNanos, this::underFaults);
+        Starts starts = new Starts(
+                world.clusters(),
+                world.scenario().environment().slackNanos(),
+                world.simulation()::nowNanos,
+                this::underFaults);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, starts, () -> isOver);
         this.lasting =
                 new LastingFaults(world, new SelfEnded(world, nodes), disruptions, starts, waiting);

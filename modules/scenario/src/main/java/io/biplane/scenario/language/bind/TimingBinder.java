@@ -5,6 +5,7 @@ import io.biplane.scenario.language.grammar.TimingKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.settings.kv.ClockText;
@@ -20,10 +21,6 @@ final class TimingBinder {
     private static final KvConfig DEFAULTS = KvConfig.defaults();
     /** A connection is given up after so many network timeouts. */
     private static final int SEND_TIMEOUTS = 3;
-
-    /** As the key {@code start} says. */
-    private static final Latency.Uniform START_DEFAULT =
-            new Latency.Uniform(2_000_000_000L, 4_000_000_000L);
 
     private final ReadContext context;
     private final Fields fields;
@@ -71,7 +68,11 @@ final class TimingBinder {
     /** Defaults when something written cannot be. */
     LeaseTimings leases() {
         long nanos = fields.value(TimingKeys.RANGE_LEASE);
-        return isSound ? new LeaseTimings(nanos, nanos / 2, nanos * 2 / 3) : DEFAULTS.leases();
+        // Source: CockroachDB, RangeLeaseAcquireTimeout.
+        long acquisitionNanos = 2
+                * fields.value(TimingKeys.RAFT_TICK)
+                * fields.value(TimingKeys.RAFT_ELECTION_TICKS);
+        return isSound ? new LeaseTimings(nanos, nanos / 2, acquisitionNanos) : DEFAULTS.leases();
     }
 
     /** Defaults when something written cannot be. */
@@ -119,7 +120,7 @@ final class TimingBinder {
     /** How long a node takes to start; reports a start without an end. */
     Latency.Uniform start(boolean isLockstep, long horizonNanos) {
         Latency.Uniform start = fields.optional(TimingKeys.START)
-                .orElse(isLockstep ? new Latency.Uniform(0, 0) : START_DEFAULT);
+                .orElse(isLockstep ? new Latency.Uniform(0, 0) : ProcessSpec.START_DEFAULT);
         if (fields.has(TimingKeys.START) && start.maxNanos() >= horizonNanos) {
             refuse(
                     TimingKeys.START,

@@ -20,7 +20,7 @@ public final class TimingKeys {
             "network_timeout",
             Quantities.DURATION,
             "2s",
-            "COCKROACH_NETWORK_TIMEOUT. Who has said nothing for three times as long gets no "
+            "COCKROACH_NETWORK_TIMEOUT. A dial may take twice as long. Who has said nothing for three times as long gets no "
                     + "more of a snapshot, and its clock does not count.");
     public static final SchemaKey<Long> RAFT_TICK = defaulted(
             "raft_tick",

@@ -39,7 +39,7 @@ public record StepOutcome(
         NOBODY,
         /** It changed nothing. */
         NO_EFFECT,
-        /** It changed nothing for some of its nodes, and befell the others. */
+        /** It changed nothing for some of its nodes, or left out a part of what it is for. */
         IN_PART,
         /** A fault of the same kind was in force where it began. */
         OVERLAPPED,

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.api;
 
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.measure.Samples;
@@ -92,9 +93,11 @@ public record VariantResult(
         private static final long RECOVERY_NANOS = 15_000_000_000L;
 
         /** Of a load, from the end of the last fault to that of the run. */
-        public static AfterFaults of(LoadSpec load, Samples samples, Samples.Window calm) {
+        public static AfterFaults of(Scenario scenario, Samples samples, Samples.Window calm) {
+            LoadSpec load = scenario.load(samples.load()).orElseThrow();
+            long recoveryNanos = RECOVERY_NANOS + scenario.environment().slackNanos();
             Samples.Window late =
-                    new Samples.Window(calm.fromNanos() + RECOVERY_NANOS, calm.untilNanos());
+                    new Samples.Window(calm.fromNanos() + recoveryNanos, calm.untilNanos());
             Samples.Window loaded = new Samples.Window(
                     calm.fromNanos(),
                     Math.min(calm.untilNanos(), load.arrivals().untilNanos()));

@@ -14,11 +14,15 @@ import java.util.function.Supplier;
 /**
  * Says how long a step waits for the nodes that it has started (docs/decisions/0368).
  *
+ * @param slackNanos what the run's timings add to a start
  * @param nowNanos virtual time
  * @param underFaults names of the machines that are under a fault which will end
  */
 public record Starts(
-        SimClusters clusters, LongSupplier nowNanos, Supplier<Set<String>> underFaults) {
+        SimClusters clusters,
+        long slackNanos,
+        LongSupplier nowNanos,
+        Supplier<Set<String>> underFaults) {
     /**
      * A process that neither serves nor refuses after this long without a fault in its way counts
      * as failed to come up. Our choice: past every boot path.
@@ -47,7 +51,7 @@ public record Starts(
                 if (open.stream().anyMatch(node -> isHindered(node, faulty))) {
                     sinceNanos = nowNanos.getAsLong();
                 }
-                return nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS;
+                return nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS + slackNanos;
             }
         };
     }
@@ -65,6 +69,12 @@ public record Starts(
                         .allMatch(one -> isSettled(one)
                                 || !one.machine().isRunning()
                                 || isHindered(one.machine(), faulty.get()));
+    }
+
+    /** What is said of a node that was not waited for any longer. */
+    public String lateness(SimNode node) {
+        return node.name() + " did not come up within "
+                + (PATIENCE_NANOS + slackNanos) / 1_000_000_000L + " s";
     }
 
     private static boolean isSettled(DisruptedNode one) {
