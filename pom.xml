@@ -212,12 +212,7 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution><id>format-check</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
-        </executions>
-      </plugin>
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
 
@@ -228,21 +223,26 @@
       <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
       <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
     </profile>
-    <!-- For whoever only wants what he may depend on: tests are neither compiled nor run, the format is not checked. -->
+    <!-- For whoever only wants what he may depend on: tests are neither compiled nor run. -->
     <profile>
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <skipTests>true</skipTests>
       </properties>
     </profile>
     <profile>
       <id>thorough</id>
       <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
-      <!-- Error Prone takes longer than the compiler itself (docs/decisions/0359). -->
+      <!-- Error Prone takes longer than the compiler itself, the format half as long (docs/decisions/0359, 0400). -->
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><id>format-check</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
+            </executions>
+          </plugin>
           <!-- Other arguments alone make the compiler do nothing again. -->
           <plugin>
             <artifactId>maven-clean-plugin</artifactId>

@@ -84,6 +84,7 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
     void of_what_is_compared_only_that_stays_which_the_broken_bound_names() throws Exception {
         assertThat(shrunk("""
                 scenario: two keys are compared
@@ -129,6 +130,7 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
     void a_statement_keeps_the_settings_that_it_shows() throws Exception {
         assertThat(shrunk("""
                 scenario: a setting is not what it should be
@@ -187,6 +189,7 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
     void what_stays_compared_has_the_value_that_runs() throws Exception {
         assertThat(shrunk("""
                 scenario: a length is compared
@@ -200,6 +203,7 @@ class ShrinkTest {
     }
 
     @Test
+    @Tag("slow")
     void a_quiet_window_without_an_answer_needs_few_operations() throws Exception {
         assertThat(shrunk("""
                 scenario: a service stays off
@@ -520,6 +524,8 @@ class ShrinkTest {
             strings = {
                 "drained",
                 "joined",
+                "handed-over",
+                "behind-a-fault",
                 "near-regions",
                 "percentile",
                 "waiting",

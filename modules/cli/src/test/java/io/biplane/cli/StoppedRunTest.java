@@ -167,6 +167,7 @@ public class StoppedRunTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 3})
     void the_other_variants_run_to_their_end(int jobs) throws Exception {
         String file = file("dark", "horizon: 2s\ncompare: { load.kv.keys: [4, 5, 6] }\n");

@@ -2,6 +2,7 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class SwarmFiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void a_run_whose_bound_an_outage_leaves_undecided_has_run_out() throws Exception {
         Files.writeString(folder.resolve("a.yaml"), """
                 scenario: it ends amid an outage

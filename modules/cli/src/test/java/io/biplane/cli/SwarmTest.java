@@ -551,6 +551,7 @@ class SwarmTest {
     }
 
     @Test
+    @Tag("slow")
     void a_gate_is_not_green_when_service_does_not_come_back_or_nobody_sees_it() throws Exception {
         Path file = scenario("20s");
         String head = Files.readString(file).split("timeline:")[0] + "timeline:\n";

@@ -15,6 +15,7 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -244,6 +245,7 @@ class DiffTest {
     }
 
     @Test
+    @Tag("slow")
     void fewer_variants_need_their_namesakes_alone_and_one_without_meets_each() throws Exception {
         String file = ""
                 + file(

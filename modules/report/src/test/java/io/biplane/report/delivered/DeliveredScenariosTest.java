@@ -43,6 +43,8 @@ final class DeliveredScenariosTest {
     static final Path DIGESTS = Path.of("src/test/resources/delivered/digests.txt");
     static final Pattern KEPT = Pattern.compile(" variant | file \\S*(events|history)\\.");
     private static final Pattern README_DIGEST = Pattern.compile(" variant .* digest (\\w+)");
+    private static final Pattern EVENTS = Pattern.compile("(?m)^(\\S+) .* events (\\d+)$");
+    private static final long REPEATED_EVENTS_MAX = 250_000;
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
     private static final List<String> FEW_RUNS =
@@ -85,15 +87,32 @@ final class DeliveredScenariosTest {
         second.onExit().thenRun(() -> THREADS.setCorePoolSize(2));
     }
 
-    /** A tenth of the files, another one whenever a recorded digest changes. */
+    /**
+     * A tenth of the files, another one whenever a recorded digest changes. They are drawn from the
+     * shorter ones, at a quarter of the cost (docs/decisions/0400).
+     */
     private static List<Path> drawnTenth() throws IOException {
         SimRandom random = new SimRandom(Files.readString(DIGESTS).hashCode(), "wire-checked");
         List<Path> files = new ArrayList<>(files().toList());
+        int tenth = (files.size() + 9) / 10;
+        Map<String, Long> events = recordedEvents();
+        files.removeIf(file ->
+                events.getOrDefault(file.getFileName().toString(), 0L) > REPEATED_EVENTS_MAX);
         List<Path> drawn = new ArrayList<>();
-        for (int left = (files.size() + 9) / 10; left > 0; left--) {
+        for (int left = tenth; left > 0; left--) {
             drawn.add(files.remove(random.nextInt(files.size())));
         }
         return drawn;
+    }
+
+    /** Of all its variants, by the name of a file. */
+    private static Map<String, Long> recordedEvents() throws IOException {
+        Map<String, Long> events = new TreeMap<>();
+        EVENTS.matcher(Files.readString(DIGESTS))
+                .results()
+                .forEach(line ->
+                        events.merge(line.group(1), Long.valueOf(line.group(2)), Long::sum));
+        return events;
     }
 
     private static void startSecondProcess() throws IOException {
