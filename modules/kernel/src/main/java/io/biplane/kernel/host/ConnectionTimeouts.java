@@ -15,6 +15,9 @@ public record ConnectionTimeouts(long connectNanos, long unacknowledgedNanos) {
     public static final ConnectionTimeouts LINUX =
             new ConnectionTimeouts(127_000_000_000L, 924_600_000_000L);
 
+    /** In the trace, why a message is lost whose connection could not be made in time. */
+    public static final String SLOW_DIAL = "slow dial";
+
     public ConnectionTimeouts {
         if (connectNanos <= 0 || unacknowledgedNanos <= 0) {
             throw new IllegalArgumentException("timeouts must be above 0, are " + connectNanos

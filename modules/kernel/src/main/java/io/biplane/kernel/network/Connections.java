@@ -124,6 +124,8 @@ final class Connections {
         if (from.isAlive() && !to.isConnectedTo(from)) {
             to.connect(from);
             from.connect(to);
+            from.endpoint().dialed(to.endpoint(), false);
+            to.endpoint().dialed(from.endpoint(), false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.kernel.network;
 
+import java.util.BitSet;
 import java.util.Optional;
 
 /** A machine's plug in the network: its name, its place, and the process that listens there now. */
@@ -8,6 +9,9 @@ public final class Endpoint {
     private final String name;
     private final String region;
     private final String zone;
+    /** By index: those to which the last dial was too slow, and none has got through since. */
+    private final BitSet slowDials = new BitSet();
+
     private Peer process;
     private boolean powered = true;
     private boolean hasConnectionPerSession;
@@ -42,6 +46,15 @@ public final class Endpoint {
 
     Peer processOrNull() {
         return process;
+    }
+
+    /** Whether delays keep this machine from making the connection that it lacks with another. */
+    public boolean cannotDial(Endpoint other) {
+        return slowDials.get(other.index);
+    }
+
+    void dialed(Endpoint other, boolean isTooSlow) {
+        slowDials.set(other.index, isTooSlow);
     }
 
     /** A process starts to listen. */

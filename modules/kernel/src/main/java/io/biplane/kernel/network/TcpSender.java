@@ -190,7 +190,7 @@ final class TcpSender extends SimEvent {
                 packet,
                 passage,
                 network.loop().nowNanos(),
-                isLost || isTooSlowToConnect(packet, passage) ? passage.reason() : reason());
+                isLost ? passage.reason() : reason(packet, passage));
         boolean waits = timeouts > 0 || !unacknowledged.isEmpty() && isConnecting(packet.from);
         unacknowledged.add(sent);
         boolean isHeard = !waits && !isLost && transmit(sent, sent.missing);
@@ -206,9 +206,12 @@ final class TcpSender extends SimEvent {
     }
 
     /** What only waits behind a lost message is late for the same reason as that. */
-    private String reason() {
+    private String reason(Packet packet, Passage passage) {
         if (isForgotten) {
             return Network.FORGOTTEN;
+        }
+        if (network.loss(from, to) < 1 && isTooSlowToConnect(packet, passage)) {
+            return ConnectionTimeouts.SLOW_DIAL;
         }
         if (network.loss(from, to) > 0) {
             return network.reason(from, to);
@@ -223,6 +226,7 @@ final class TcpSender extends SimEvent {
      */
     private boolean transmit(Sent sent, int segments) {
         if (isTooSlowToConnect(sent.packet, sent.passage)) {
+            from.dialed(to, true);
             return false;
         }
         double loss = isForgotten ? 1 : network.loss(from, to);

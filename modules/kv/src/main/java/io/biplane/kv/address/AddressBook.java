@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Every node a process knows of, and the way to it. Gossip writes into it; whoever speaks to a peer
@@ -21,11 +23,14 @@ import java.util.function.Consumer;
 public final class AddressBook {
     private final ProcessIds process;
     private final Wire wire;
+    private final LongSupplier monotonicNanos;
     private final TreeMap<NodeId, NodeDescriptor> descriptors = new TreeMap<>();
     /** Who runs at an address: of those that say so, the one whose process began last. */
     private final TreeMap<String, NodeId> byAddress = new TreeMap<>();
-    /** Everybody who has ever said that it runs at an address. */
-    private final TreeMap<String, TreeSet<NodeId>> everAt = new TreeMap<>();
+    /**
+     * Everybody who ran at an address, and the monotonic instant at which that was heard to end.
+     */
+    private final TreeMap<String, TreeMap<NodeId, Long>> leftAt = new TreeMap<>();
     /** Nodes that have left the cluster for good. */
     private final TreeSet<NodeId> gone = new TreeSet<>();
 
@@ -47,7 +52,12 @@ public final class AddressBook {
      * @param process whose book it is; its node's own address is among {@code known}, or is added
      *     before anything is sent to itself
      */
-    public AddressBook(ProcessIds process, Wire wire, Collection<NodeDescriptor> known) {
+    public AddressBook(
+            ProcessIds process,
+            Wire wire,
+            LongSupplier monotonicNanos,
+            Collection<NodeDescriptor> known) {
+        this.monotonicNanos = monotonicNanos;
         this.process = process;
         this.wire = wire;
         known.forEach(this::add);
@@ -76,8 +86,14 @@ public final class AddressBook {
             return false;
         }
         descriptors.put(descriptor.id(), descriptor);
-        everAt.computeIfAbsent(descriptor.address(), first -> new TreeSet<>()).add(descriptor.id());
+        TreeMap<String, NodeId> before = new TreeMap<>(byAddress);
         refresh();
+        before.forEach((address, node) -> {
+            if (!node.equals(byAddress.get(address))) {
+                leftAt.computeIfAbsent(address, first -> new TreeMap<>())
+                        .put(node, monotonicNanos.getAsLong());
+            }
+        });
         listeners.forEach(listener -> listener.accept(descriptor));
         return true;
     }
@@ -177,11 +193,18 @@ public final class AddressBook {
      * Who ran at an address and does so no more, in order. That a node has moved, or was replaced,
      * may be heard before the connection with its old machine ends: what was sent to it there is
      * still waited for then.
+     *
+     * @return for each the monotonic instant from which on all has gone to another address;
+     *     {@code Long.MAX_VALUE} if it has none
      */
-    public List<NodeId> formerNodesAt(String address) {
-        return everAt.getOrDefault(address, new TreeSet<>()).stream()
-                .filter(node -> !node.equals(byAddress.get(address)))
-                .toList();
+    public SortedMap<NodeId, Long> formerNodesAt(String address) {
+        TreeMap<NodeId, Long> former = new TreeMap<>();
+        leftAt.getOrDefault(address, new TreeMap<>()).forEach((node, atNanos) -> {
+            if (!node.equals(byAddress.get(address))) {
+                former.put(node, address(node).isPresent() ? atNanos + 1 : Long.MAX_VALUE);
+            }
+        });
+        return former;
     }
 
     /**

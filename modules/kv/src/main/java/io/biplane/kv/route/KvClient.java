@@ -221,7 +221,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                             node, gone.peer().mayLive(), services.monotonicNanos()));
             setup.nodes()
                     .formerNodesAt(gone.peer().host())
-                    .forEach(node -> core.onOldAddressLost(node, services.monotonicNanos()));
+                    .forEach((node, leftAtNanos) ->
+                            core.onOldAddressLost(node, leftAtNanos, services.monotonicNanos()));
         }
         return carryOut();
     }

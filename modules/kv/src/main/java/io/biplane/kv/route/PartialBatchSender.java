@@ -440,13 +440,15 @@ final class PartialBatchSender {
      */
     void connectionGone(NodeId node, long nowNanos) {
         peers.silent(node, nowNanos);
-        giveUpAll(node, nowNanos);
+        giveUpSentBefore(Long.MAX_VALUE, node, nowNanos);
     }
 
     /** Nothing that is under way to the node is waited for any more. */
-    void giveUpAll(NodeId node, long nowNanos) {
+    void giveUpSentBefore(long nanos, NodeId node, long nowNanos) {
         for (Attempts.Attempt attempt : attempts.to(node)) {
-            giveUp(attempt, nowNanos);
+            if (attempt.sentAtNanos() < nanos) {
+                giveUp(attempt, nowNanos);
+            }
         }
     }
 

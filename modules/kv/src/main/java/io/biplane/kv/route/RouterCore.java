@@ -490,8 +490,8 @@ final class RouterCore {
     }
 
     /** The connection with a machine is over that a node has left; it may be well elsewhere. */
-    void onOldAddressLost(NodeId node, long nowNanos) {
-        partials.giveUpAll(node, nowNanos);
+    void onOldAddressLost(NodeId node, long leftAtNanos, long nowNanos) {
+        partials.giveUpSentBefore(leftAtNanos, node, nowNanos);
         refreshDoubtful(nowNanos);
     }
 }

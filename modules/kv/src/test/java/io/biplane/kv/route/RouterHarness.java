@@ -64,7 +64,7 @@ final class RouterHarness {
             known.add(descriptor(node, "n" + node, 0));
         }
         nodes = new AddressBook(
-                new ProcessIds(self, 1), (address, service, message, wanted) -> {}, known);
+                new ProcessIds(self, 1), (address, service, message, wanted) -> {}, () -> 0, known);
         KvClientSetup setup = new KvClientSetup(
                 nodes,
                 TenantId.SYSTEM,

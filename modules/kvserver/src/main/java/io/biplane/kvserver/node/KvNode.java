@@ -49,7 +49,10 @@ public final class KvNode {
         KvConfig timings = config.settings().config();
         HybridClock clock = new HybridClock(services::wallNanos, timings.maxOffsetNanos());
         AddressBook nodes = new AddressBook(
-                config.ids(), services.transport()::send, config.cluster().nodes());
+                config.ids(),
+                services.transport()::send,
+                services::monotonicNanos,
+                config.cluster().nodes());
         LiveSettings settings = new LiveSettings(SettingsSnapshot.EMPTY);
         return spawn(context, config, services, settings, clock, nodes);
     }

@@ -19,7 +19,6 @@ import io.biplane.kv.change.KvChange;
 import io.biplane.kv.server.KvServerProtocol.Forwarded;
 import io.biplane.kv.server.KvServerProtocol.Route;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,7 +47,7 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
     private record PeerGone(Transport.PeerLost peer) implements Command {}
 
     /** A batch under way; {@code to} is this node while its own replica is asked. */
-    private record UnderWay(Forwarded request, NodeId to) {}
+    private record UnderWay(Forwarded request, NodeId to, long atNanos) {}
 
     private final AddressBook nodes;
     private final ActorRef<Route> kvServer;
@@ -87,7 +86,7 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
 
     private Behavior<Command> route(Forwarded request, NodeId to) {
         long id = nextId++;
-        underWay.put(id, new UnderWay(request, to));
+        underWay.put(id, new UnderWay(request, to, services.monotonicNanos()));
         kvServer.tell(new Route(request.range(), to, request.batch(), id, answers, false));
         return this;
     }
@@ -123,10 +122,12 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
-        List<NodeId> lost = new ArrayList<>(nodes.formerNodesAt(gone.peer().host()));
-        nodes.nodeAt(gone.peer().host()).ifPresent(lost::add);
+        TreeMap<NodeId, Long> lostBefore =
+                new TreeMap<>(nodes.formerNodesAt(gone.peer().host()));
+        nodes.nodeAt(gone.peer().host()).ifPresent(node -> lostBefore.put(node, Long.MAX_VALUE));
         List<Long> ids = underWay.entrySet().stream()
-                .filter(each -> lost.contains(each.getValue().to()))
+                .filter(each -> each.getValue().atNanos()
+                        < lostBefore.getOrDefault(each.getValue().to(), Long.MIN_VALUE))
                 .map(java.util.Map.Entry::getKey)
                 .toList();
         for (long id : ids) {

@@ -146,7 +146,10 @@ final class EdgeCluster implements AutoCloseable {
         NodeView<TenantDirectory> tenants = new NodeView<>(
                 TenantDirectory.EMPTY.with(MAIN, TenantAccess.of(ServiceMode.SHARED)));
         AddressBook book = new AddressBook(
-                new ProcessIds(self, ++processes), services.transport()::send, addresses());
+                new ProcessIds(self, ++processes),
+                services.transport()::send,
+                services::monotonicNanos,
+                addresses());
         ActorRef<String> end = context.spawn(ending(services), "end");
         services.transport()
                 .policy(new PeerPolicy(

@@ -34,7 +34,8 @@ record ClockWatch(
         ClusterSeat seat = memory.seat().orElseThrow();
         KvConfig config = boot.kv().settings().config();
         HybridClock clock = new HybridClock(services::wallNanos, config.maxOffsetNanos());
-        AddressBook nodes = new AddressBook(process, services.transport()::send, seat.nodes());
+        AddressBook nodes = new AddressBook(
+                process, services.transport()::send, services::monotonicNanos, seat.nodes());
         nodes.remove(memory.tombstones());
         services.transport()
                 .policy(new PeerPolicy(

@@ -16,6 +16,7 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.CoordinatorClient;
@@ -46,6 +47,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     private static final Duration REFRESH_LIMIT = Duration.ofMillis(500);
     /** How long a statement waits to see its own setting. Source: {@code waitForSettingUpdate}. */
     private static final Duration SETTING_LIMIT = Duration.ofSeconds(10);
+
+    private static final long USUAL_DIAL_NANOS = KvConfig.defaults().routing().dialTimeoutNanos();
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     /** Source: docs/reference/virtual-clusters.md §4: limit 10 min, back-off up to 10 s. */
@@ -123,9 +126,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             HybridClock clock,
             long dialTimeoutNanos,
             HostServices services) {
-        /** How long a node may take to say that it knows a version: a dial and a sync. */
+        /**
+         * How long a node may take to say that it knows a version: a dial and a sync, for which a
+         * short dial leaves no less.
+         */
         Duration versionLimit() {
-            return Duration.ofNanos(dialTimeoutNanos).plusSeconds(1);
+            return Duration.ofNanos(Math.max(dialTimeoutNanos, USUAL_DIAL_NANOS))
+                    .plusSeconds(1);
         }
 
         NodeId self() {

@@ -330,17 +330,22 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         Optional<NodeId> node = setup.nodes().nodeAt(gone.peer().host());
         boolean concernsFlows = service.isEmpty() || service.equals(setup.service());
         if (concernsFlows) {
-            for (NodeId former : setup.nodes().formerNodesAt(gone.peer().host())) {
-                giveUp(former, "connection to " + former + " reset by peer");
-            }
+            setup.nodes()
+                    .formerNodesAt(gone.peer().host())
+                    .forEach((former, leftAtNanos) -> givenBefore(leftAtNanos, former)
+                            .forEach(flow -> fail(flow, reset(former))));
         }
         if (concernsFlows && node.isPresent()) {
             setup.registry().peers().lost(node.get());
-            giveUp(node.get(), "connection to " + node.get() + " reset by peer");
+            giveUp(node.get(), reset(node.get()));
             cancelFor(node.get());
             keepPinging();
         }
         return this;
+    }
+
+    private static String reset(NodeId node) {
+        return "connection to " + node + " reset by peer";
     }
 
     /** Nobody waits for a dead gateway's rows. */

@@ -5,6 +5,7 @@ import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.Subject;
 
 import java.util.Comparator;
@@ -127,6 +128,11 @@ record FaultWindows(List<FaultWindow> steps) {
     /** The step that lost them. What follows a lost message waits, also when the step is over. */
     Optional<FaultWindow> stepOf(Losses.Stretch lost) {
         long at = lost.fromNanos();
+        if (lost.isOfSlowDial()) {
+            Stream<FaultWindow> delaying = between(lost.from(), lost.to())
+                    .filter(step -> step.action().delayNanos() != Action.STOPS);
+            return gravest(delaying, at, at);
+        }
         if (lost.isOfForgotten()) {
             return losing(lost, at)
                     .filter(step -> !step.lasting())

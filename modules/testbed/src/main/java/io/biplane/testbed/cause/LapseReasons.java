@@ -252,6 +252,7 @@ final class LapseReasons {
                 (lost.from().equals(gap.holder())
                                 ? "its " + beats + " to " + lost.to()
                                 : "the messages of " + lost.from() + " to it")
-                        + " were lost from " + Troubles.seconds(lost.fromNanos()) + " on");
+                        + " " + lost.fate() + " from " + Troubles.seconds(lost.fromNanos())
+                        + " on");
     }
 }

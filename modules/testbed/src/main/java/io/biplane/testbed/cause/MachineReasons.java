@@ -126,7 +126,7 @@ final class MachineReasons {
         Cause cause = new Cause(
                 Kind.NETWORK,
                 lost.fromNanos(),
-                "messages from " + lost.from() + " to " + lost.to() + " were lost from "
+                "messages from " + lost.from() + " to " + lost.to() + " " + lost.fate() + " from "
                         + Troubles.seconds(lost.fromNanos()) + " on");
         return troubles.withStep(cause, host, lost);
     }

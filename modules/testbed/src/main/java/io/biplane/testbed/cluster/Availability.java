@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
+import io.biplane.kernel.network.Network;
 import io.biplane.kvserver.change.NodeState;
 
 import java.util.Comparator;
@@ -33,9 +34,12 @@ public final class Availability {
             SimCluster cluster, BiPredicate<String, String> alsoCuts) {
         List<SimNode> nodes = members(cluster);
         List<SimNode> up = nodes.stream().filter(Availability::isUp).toList();
-        List<ActiveRule> rules = cluster.simulation().network().rules();
-        BiPredicate<String, String> cuts =
-                alsoCuts.or((from, to) -> rules.stream().anyMatch(rule -> rule.cuts(from, to)));
+        Network network = cluster.simulation().network();
+        List<ActiveRule> rules = network.rules();
+        BiPredicate<String, String> cuts = alsoCuts.or(
+                        (from, to) -> rules.stream().anyMatch(rule -> rule.cuts(from, to)))
+                .or((from, to) -> !rules.isEmpty()
+                        && network.endpoint(from).cannotDial(network.endpoint(to)));
         Set<String> unavailable = new TreeSet<>();
         nodes.stream().map(SimNode::name).forEach(unavailable::add);
         for (SimNode node : up) {

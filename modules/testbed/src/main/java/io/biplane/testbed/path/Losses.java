@@ -1,5 +1,6 @@
 package io.biplane.testbed.path;
 
+import io.biplane.kernel.host.ConnectionTimeouts;
 import io.biplane.kernel.network.Network;
 
 import java.util.ArrayList;
@@ -31,6 +32,16 @@ public final class Losses {
         /** Whether they vanished with a connection that was forgotten on the way. */
         public boolean isOfForgotten() {
             return rule.equals(Network.FORGOTTEN);
+        }
+
+        /** Whether they found no connection, as delays left no time to make one. */
+        public boolean isOfSlowDial() {
+            return rule.equals(ConnectionTimeouts.SLOW_DIAL);
+        }
+
+        /** What became of them, behind their name: {@code were lost}. */
+        public String fate() {
+            return isOfSlowDial() ? "found no connection, as dials timed out," : "were lost";
         }
     }
 
