@@ -443,7 +443,7 @@ final class PartialBatchSender {
         giveUpSentBefore(Long.MAX_VALUE, node, nowNanos);
     }
 
-    /** Nothing that is under way to the node is waited for any more. */
+    /** Nothing that was sent to the node before a monotonic instant is waited for any more. */
     void giveUpSentBefore(long nanos, NodeId node, long nowNanos) {
         for (Attempts.Attempt attempt : attempts.to(node)) {
             if (attempt.sentAtNanos() < nanos) {

@@ -268,12 +268,13 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         return this;
     }
 
-    /** Work given to a node will not come back. */
-    private void giveUp(NodeId node, String reason) {
-        givenBefore(Long.MAX_VALUE, node).forEach(flow -> fail(flow, reason));
+    /** Work given to a node before an instant will not come back. */
+    private void giveUpGivenBefore(long nanos, NodeId node) {
+        String reason = "connection to " + node + " reset by peer";
+        givenBefore(nanos, node).forEach(flow -> fail(flow, reason));
     }
 
-    /** The same of work given before an instant, which the node may have all the same. */
+    /** The same of work which the node may have all the same. */
     private void cancelGivenBefore(long nanos, NodeId node, String reason) {
         for (long flow : givenBefore(nanos, node)) {
             send(node, new FlowProtocol.Cancel(flow, setup.self()));
@@ -332,20 +333,15 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         if (concernsFlows) {
             setup.nodes()
                     .formerNodesAt(gone.peer().host())
-                    .forEach((former, leftAtNanos) -> givenBefore(leftAtNanos, former)
-                            .forEach(flow -> fail(flow, reset(former))));
+                    .forEach((former, leftAtNanos) -> giveUpGivenBefore(leftAtNanos, former));
         }
         if (concernsFlows && node.isPresent()) {
             setup.registry().peers().lost(node.get());
-            giveUp(node.get(), reset(node.get()));
+            giveUpGivenBefore(Long.MAX_VALUE, node.get());
             cancelFor(node.get());
             keepPinging();
         }
         return this;
-    }
-
-    private static String reset(NodeId node) {
-        return "connection to " + node + " reset by peer";
     }
 
     /** Nobody waits for a dead gateway's rows. */
