@@ -1,5 +1,6 @@
 package io.biplane.kernel.network;
 
+import io.biplane.kernel.network.TcpSender.Attempt;
 import akka.actor.ActorRef;
 
 import io.biplane.base.random.Latency;
@@ -437,7 +438,7 @@ public final class Network {
         TcpSender.Passage passage =
                 new TcpSender.Passage(judgement.delayNanos(), inOrder, judgement.reason());
         if (isStream && (judgement.isDrop() || judgement.isCorrupt())) {
-            link.tcp(packet).send(packet, passage, true);
+            link.tcp(packet).send(packet, passage, Attempt.LOST);
             return;
         }
         if (judgement.isDrop()) {
@@ -455,13 +456,12 @@ public final class Network {
     private void pass(Link link, Packet packet, TcpSender.Passage passage) {
         TcpSender tcp = link.tcp(packet);
         boolean isReset = packet instanceof Packet.Lost;
-        if (tcp.isClear()
-                        && isWhole(link.from(), packet.to)
-                        && (isReset || !tcp.isTooSlowToConnect(packet, passage))
+        Attempt first = isReset ? Attempt.OPEN : tcp.attempt(packet, passage);
+        if (first == Attempt.OPEN && tcp.isClear() && isWhole(link.from(), packet.to)
                 || isReset && loss(link.from(), packet.to) < 1) {
             link.schedule(tcp, packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
         } else if (!isReset) {
-            tcp.send(packet, passage, false);
+            tcp.send(packet, passage, first);
         } else if (rules.holds(link)) {
             link.hold(() -> pass(link, packet, passage));
         } else {

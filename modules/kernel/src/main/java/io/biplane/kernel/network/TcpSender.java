@@ -53,6 +53,16 @@ final class TcpSender extends SimEvent {
         SILENCE
     }
 
+    /** What is known of a message's first attempt before it is made. */
+    enum Attempt {
+        /** It fares as the link does. */
+        OPEN,
+        /** All of it is lost, whatever the link does. */
+        LOST,
+        /** It needs a connection that there is no time to make. */
+        SLOW_DIAL
+    }
+
     /** A message in segments. */
     private static final class Sent {
         private final Packet packet;
@@ -180,20 +190,13 @@ final class TcpSender extends SimEvent {
         await(state);
     }
 
-    /**
-     * Sends a message.
-     *
-     * @param isLost whether all of it is lost this time, whatever the link does
-     */
-    void send(Packet packet, Passage passage, boolean isLost) {
-        Sent sent = new Sent(
-                packet,
-                passage,
-                network.loop().nowNanos(),
-                isLost ? passage.reason() : reason(packet, passage));
+    /** Sends a message. */
+    void send(Packet packet, Passage passage, Attempt first) {
+        Sent sent =
+                new Sent(packet, passage, network.loop().nowNanos(), reason(passage, first));
         boolean waits = timeouts > 0 || !unacknowledged.isEmpty() && isConnecting(packet.from);
         unacknowledged.add(sent);
-        boolean isHeard = !waits && !isLost && transmit(sent, sent.missing);
+        boolean isHeard = !waits && transmit(sent, sent.missing, first);
         if (sent.missing > 0) {
             link.lost(packet, sent.reason);
         }
@@ -206,11 +209,14 @@ final class TcpSender extends SimEvent {
     }
 
     /** What only waits behind a lost message is late for the same reason as that. */
-    private String reason(Packet packet, Passage passage) {
+    private String reason(Passage passage, Attempt first) {
+        if (first == Attempt.LOST) {
+            return passage.reason();
+        }
         if (isForgotten) {
             return Network.FORGOTTEN;
         }
-        if (network.loss(from, to) < 1 && isTooSlowToConnect(packet, passage)) {
+        if (network.loss(from, to) < 1 && first == Attempt.SLOW_DIAL) {
             return ConnectionTimeouts.SLOW_DIAL;
         }
         if (network.loss(from, to) > 0) {
@@ -224,9 +230,11 @@ final class TcpSender extends SimEvent {
      *
      * @return whether an acknowledgement comes back
      */
-    private boolean transmit(Sent sent, int segments) {
-        if (isTooSlowToConnect(sent.packet, sent.passage)) {
+    private boolean transmit(Sent sent, int segments, Attempt attempt) {
+        if (attempt == Attempt.SLOW_DIAL) {
             from.dialed(to, true);
+        }
+        if (attempt != Attempt.OPEN) {
             return false;
         }
         double loss = isForgotten ? 1 : network.loss(from, to);
@@ -304,11 +312,16 @@ final class TcpSender extends SimEvent {
         return sender.contact(to).isEmpty();
     }
 
+    /** Asked once for each attempt: where delays are drawn, the next answer may be another. */
+    Attempt attempt(Packet packet, Passage passage) {
+        return isTooSlowToConnect(packet, passage) ? Attempt.SLOW_DIAL : Attempt.OPEN;
+    }
+
     /**
      * Whether a message needs a connection between two processes that the delays of rules leave no
      * time to make. Each way is drawn for itself; those back are taken to be like those there.
      */
-    boolean isTooSlowToConnect(Packet packet, Passage passage) {
+    private boolean isTooSlowToConnect(Packet packet, Passage passage) {
         if (passage.extraNanos() == 0 || of != Of.PROCESS || !isConnecting(packet.from)) {
             return false;
         }
@@ -356,7 +369,7 @@ final class TcpSender extends SimEvent {
             giveUp(oldest.packet);
         } else {
             timeouts++;
-            boolean isHeard = transmit(oldest, 1);
+            boolean isHeard = transmit(oldest, 1, attempt(oldest.packet, oldest.passage));
             handOver();
             if (isHeard) {
                 acknowledged();
@@ -370,7 +383,7 @@ final class TcpSender extends SimEvent {
         boolean isHeard = false;
         for (Sent sent : unacknowledged) {
             if (sent.missing > 0) {
-                isHeard |= transmit(sent, sent.missing);
+                isHeard |= transmit(sent, sent.missing, attempt(sent.packet, sent.passage));
             }
         }
         handOver();

@@ -146,6 +146,25 @@ class TcpTest {
         assertThat(atMillis).containsExactly(5_905L);
     }
 
+    /** The six ways of the first attempt are slow, all later ones fast. */
+    @Test
+    void when_aDialHasFailedByItsDraws_then_onlyTheNextAttemptDrawsOthers() {
+        int[] ways = {0};
+        simulation.at(3_000 * MS, n2::kill);
+        simulation.at(4_000 * MS, () -> n2.boot(services -> peer(services, "n1")));
+        simulation.at(
+                4_500 * MS,
+                () -> simulation
+                        .network()
+                        .add(
+                                "spell",
+                                packet -> new PacketVerdict.Delay(
+                                        ways[0]++ < 6 ? 900 * MS : MS, true)));
+        sendAt(5_000, "late");
+        simulation.runUntil(20 * SECONDS);
+        assertThat(atMillis).containsExactly(6_905L);
+    }
+
     /** Both ends take it for standing; the one that sends finds out after its own time. */
     @Test
     void when_aFirewallForgetsTheConnection_then_whatIsSentVanishes_untilThereIsANewOne() {
