@@ -32,6 +32,12 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
 
     /** @param folder where the messages are wanted, and a failure is told with mild draws */
     TrialResult run(Optional<Path> folder) {
+        if (!Simulation.prepare()) {
+            throw TestPlan.refused(
+                    test,
+                    "an ordinary actor system was asked earlier in this JVM, so replies would skip"
+                            + " the simulated network; call Simulation.prepare() before that");
+        }
         if (folder.isEmpty()) {
             return run(Decisions.off(), Optional.empty()).result();
         }

@@ -3,12 +3,15 @@ package io.biplane.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.delivery.WorkPullingProducerController;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.ServiceKey;
@@ -51,6 +54,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** What Akka catches fails a test all the same, and its chance, time and threads stay outside. */
 class AkkaHidesNothingTest {
@@ -360,6 +364,86 @@ class AkkaHidesNothingTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void akkasFiles(Simulation simulation, SimClock clock) {
+            Config usual = ConfigFactory.parseString("""
+                    akka.persistence.journal.plugin = akka.persistence.journal.inmem
+                    akka.persistence.snapshot-store.plugin = akka.persistence.snapshot-store.local
+                    akka.persistence.snapshot-store.local.dir = target/snapshots
+                    """);
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(services -> new Forgetful(false), usual);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void actorWaits(Simulation simulation, SimClock clock) {
+            told(simulation, clock, Behaviors.receive((context, message) -> {
+                ActorSystem<Void> system = context.getSystem();
+                try {
+                    AskPattern.ask(
+                                    context.getSelf(),
+                                    replyTo -> "again",
+                                    SECOND,
+                                    system.scheduler())
+                            .toCompletableFuture()
+                            .get(1, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException | RuntimeException ignored) {
+                    // As a service does that goes on without the answer.
+                }
+                return Behaviors.ignore();
+            }));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void watchedAdapter(Simulation simulation, SimClock clock) {
+            ActorRef<ActorRef<String>> watcher = simulation
+                    .addHost("b", HostSpec.defaults())
+                    .boot(host -> Behaviors.<ActorRef<String>>receive((context, other) -> {
+                        context.watchWith(other, other);
+                        return Behaviors.ignore();
+                    }));
+            told(simulation, clock, Behaviors.setup(context -> {
+                watcher.tell(context.messageAdapter(String.class, word -> word));
+                context.scheduleOnce(SECOND.dividedBy(2), context.getSelf(), "stop");
+                return Behaviors.receiveMessage(
+                        word -> word.equals("stop") ? Behaviors.stopped() : Behaviors.same());
+            }));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void boundedMailbox(Simulation simulation, SimClock clock) {
+            Config config = ConfigFactory.parseString("""
+                    akka.actor.typed.default-mailbox {
+                      mailbox-type = akka.dispatch.NonBlockingBoundedMailbox
+                      mailbox-capacity = 3
+                    }
+                    """).withFallback(ConfigFactory.load());
+            List<String> taken = new ArrayList<>();
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.setup(context -> {
+                                ActorRef<String> child =
+                                        context.spawn(doing(() -> taken.add("one")), "child");
+                                List.of("a", "b", "c", "d", "e").forEach(child::tell);
+                                return Behaviors.empty();
+                            }),
+                            config);
+            clock.run("1s");
+            assertThat(taken).hasSize(3);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void loggedFromABoundedMailbox(Simulation simulation, SimClock clock) {
+            told(simulation, clock, Behaviors.setup(context -> {
+                context.spawn(doing(() -> fail("no")), "narrow", MailboxSelector.bounded(1))
+                        .tell("the last straw");
+                return Behaviors.ignore();
+            }));
+        }
+
+        @BiplaneTest(seeds = 1)
         void waits(Simulation simulation, SimClock clock) throws Exception {
             new CompletableFuture<String>().get();
         }
@@ -399,6 +483,10 @@ class AkkaHidesNothingTest {
         "materializer, Materializer.createMaterializer: it blocks",
         "bugInRecovery, IndexOutOfBoundsException",
         "realFiles,  would keep its events in real files",
+        "akkasFiles, LocalSnapshotStore in real files",
+        "actorWaits, an actor waits in join() or get()",
+        "watchedAdapter, an actor of host b watches akka://a/user/child/",
+        "loggedFromABoundedMailbox, the last straw",
         "timeout,    CompletableFuture.orTimeout",
         "commonPool, CompletableFuture.thenRunAsync"
     })
@@ -418,6 +506,7 @@ class AkkaHidesNothingTest {
                 "ownDispatcher",
                 "loadedConfig",
                 "localProvider",
+                "boundedMailbox",
                 "simulatedConfig"
             })
     void it_holds(String name) {

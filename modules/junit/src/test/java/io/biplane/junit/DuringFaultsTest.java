@@ -14,6 +14,10 @@ import io.biplane.junit.sim.Sql;
 import org.junit.jupiter.api.Tag;
 
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 
 /** What a test is given does what it says while the cluster is not well. */
@@ -45,6 +49,24 @@ class DuringFaultsTest {
         chaos.kill("[n1, n2, n3]").heal();
 
         assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void dates_and_arrays_are_javas(Sql sql) {
+        LocalDateTime noon = LocalDateTime.parse("1999-12-31T12:00:00.000001");
+
+        assertThat(sql.query(
+                                "SELECT t::DATE, t::TIME, t, t::TIMESTAMPTZ, ARRAY[t, NULL], NULL::DATE, '24:00'::TIME"
+                                        + " FROM (SELECT '1999-12-31 12:00:00.000001'::TIMESTAMP AS t) AS one")
+                        .get(0))
+                .containsExactly(
+                        noon.toLocalDate(),
+                        noon.toLocalTime(),
+                        noon,
+                        noon.atOffset(ZoneOffset.UTC),
+                        Arrays.asList(noon, null),
+                        null,
+                        LocalTime.MAX);
     }
 
     @BiplaneTest(seeds = 1)

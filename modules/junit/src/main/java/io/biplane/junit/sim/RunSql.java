@@ -6,6 +6,7 @@ import io.biplane.kernel.network.Network;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.types.Kind;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -44,7 +45,15 @@ record RunSql(String virtualCluster) implements Sql {
 
     @Override
     public List<List<Object>> query(String sql) {
-        return Statements.rows(successOf(sql));
+        StatementResult result = successOf(sql);
+        List<List<Object>> rows = Statements.rows(result);
+        for (int i = 0; i < result.columns().size(); i++) {
+            Kind kind = result.columns().get(i).type().kind();
+            for (List<Object> row : rows) {
+                row.set(i, row.get(i) == null ? null : kind.toJava(row.get(i)));
+            }
+        }
+        return rows;
     }
 
     @Override

@@ -12,8 +12,9 @@ import java.util.List;
 public interface Sql {
     /**
      * The rows of a query. Values are {@code Long}, {@code String}, {@code Boolean} and what else
-     * the columns' types are; null for NULL. Dates and times are days and microseconds since 2000,
-     * as on PostgreSQL's binary wire: cast them to {@code STRING} to read them.
+     * the columns' types are; null for NULL. Dates and times are {@code LocalDate},
+     * {@code LocalTime}, {@code LocalDateTime} and, in UTC, {@code OffsetDateTime}; an array is a
+     * {@code List}.
      *
      * @throws AssertionError with SQLSTATE and message when it fails, or nobody answers for 30
      *     virtual seconds

@@ -1,5 +1,7 @@
 package io.biplane.junit.start;
 
+import io.biplane.kernel.akka.InlineStages;
+
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.MethodSelector;
@@ -21,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * test begin on another. A class is loaded, checked and linked once, by whoever asks first; no code
  * of it runs here, so that nothing begins in another order than without.
  *
- * <p>Nothing happens where no {@code @BiplaneTest} is wanted, or on a single processor.
+ * <p>None is loaded where no {@code @BiplaneTest} is wanted, or on a single processor.
  */
 public final class EarlyClasses implements LauncherDiscoveryListener, TestExecutionListener {
     /**
@@ -43,11 +45,24 @@ public final class EarlyClasses implements LauncherDiscoveryListener, TestExecut
     /** The earliest moment: builds and development tools name the classes that they want. */
     @Override
     public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        prepareAsks();
         if (request.getSelectorsByType(ClassSelector.class).stream()
                         .anyMatch(wanted -> isOurs(wanted.getClassName()))
                 || request.getSelectorsByType(MethodSelector.class).stream()
                         .anyMatch(wanted -> isOurs(wanted.getClassName()))) {
             begin();
+        }
+    }
+
+    /**
+     * Whatever is wanted now: a build may hand over one class after the other, and an ordinary test
+     * that asks an actor would leave simulations Akka's own stages (docs/decisions/0003).
+     */
+    private static void prepareAsks() {
+        try {
+            InlineStages.areInPlace();
+        } catch (LinkageError otherVersion) {
+            // Told by the first simulation; other tests have no use for it.
         }
     }
 

@@ -2,6 +2,7 @@ package io.biplane.kernel.akka;
 
 import akka.pattern.AskTimeoutException;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.context.SimulationContext;
 
 import scala.Function1;
@@ -15,7 +16,10 @@ import scala.util.Try;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -90,6 +94,34 @@ public class InlineStage<T> extends CompletableFuture<T> implements Function1<Tr
             complete(success.value());
         } else if (result instanceof Failure<T> failure) {
             completeExceptionally(failure.exception());
+        }
+    }
+
+    @Override
+    public T join() {
+        refuseWaitOfAnActor();
+        return super.join();
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        refuseWaitOfAnActor();
+        return super.get();
+    }
+
+    @Override
+    public T get(long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        refuseWaitOfAnActor();
+        return super.get(timeout, unit);
+    }
+
+    private void refuseWaitOfAnActor() {
+        if (!isDone()
+                && SimulationContext.isActive()
+                && SimulationContext.current().runningProcess().isPresent()) {
+            throw new InvariantViolation("an actor waits in join() or get(), and holds up the one"
+                    + " thread on which the answer could come; use pipeToSelf");
         }
     }
 

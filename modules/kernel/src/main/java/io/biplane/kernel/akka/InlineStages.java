@@ -24,8 +24,8 @@ public final class InlineStages {
 
     /**
      * Whether the stand-in is in place. False when the original was in use before the first
-     * simulation; an ask from a Java actor then stops the run, as its reply comes from a foreign
-     * thread.
+     * simulation; the reply to an ask from a Java actor then skips the network, and comes on a
+     * foreign thread.
      */
     public static boolean areInPlace() {
         return IN_PLACE;

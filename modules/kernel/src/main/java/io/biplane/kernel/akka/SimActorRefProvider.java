@@ -10,10 +10,13 @@ import akka.actor.LocalActorRefProvider;
 import akka.actor.Props;
 import akka.event.EventStream;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.loop.LoopProcess;
 import io.biplane.kernel.trace.Hashes;
 
 import scala.Option;
+
+import java.util.List;
 
 /**
  * Akka's local provider, whose actors have the same uids in each run.
@@ -23,6 +26,11 @@ import scala.Option;
  * that order would differ from run to run. Reason and price: docs/decisions/0310.
  */
 public final class SimActorRefProvider extends LocalActorRefProvider {
+    /** Akka's own plugins that outlive a run, and lose nothing when the power goes. */
+    private static final List<String> ON_REAL_FILES = List.of(
+            "akka.persistence.snapshot.local.LocalSnapshotStore",
+            "akka.persistence.journal.leveldb.LeveldbJournal");
+
     /** Tells this process from all others of its simulation, before and after it. */
     private final long processHash;
 
@@ -49,6 +57,11 @@ public final class SimActorRefProvider extends LocalActorRefProvider {
             Option<Deploy> deploy,
             boolean looksDeployUp,
             boolean isAsync) {
+        if (isSystemService && ON_REAL_FILES.contains(props.clazz().getName())) {
+            throw new InvariantViolation("a simulated host would keep the data of "
+                    + props.clazz().getSimpleName() + " in real files, which all runs share;"
+                    + " boot it with PersistencePlugins.simulated(name, configuration)");
+        }
         // Odd, as 0 stands for no uid.
         int uid = (int) Hashes.fold(processHash, actorCount++) | 1;
         return super.actorOf(

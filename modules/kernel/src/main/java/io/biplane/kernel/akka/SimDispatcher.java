@@ -1,9 +1,12 @@
 package io.biplane.kernel.akka;
 
 import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.Cell;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
+import akka.dispatch.MailboxType;
 import akka.dispatch.MessageDispatcherConfigurator;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.Failed;
@@ -43,6 +46,19 @@ final class SimDispatcher extends Dispatcher {
                 new FiniteDuration(1, TimeUnit.SECONDS));
         this.process = process;
         this.loop = process.loop();
+    }
+
+    /** A classic actor that requires a kind of queue, as for its stash, checks the class. */
+    @Override
+    public Mailbox createMailbox(Cell actor, MailboxType type) {
+        if (type instanceof SimMailboxType
+                || actor.system().mailboxes().hasRequiredType(actor.props().actorClass())) {
+            return super.createMailbox(actor, type);
+        }
+        String path = actor.self().path().toStringWithoutAddress();
+        return super.createMailbox(
+                actor,
+                (owner, system) -> new TracedQueue(type.create(owner, system), process, path));
     }
 
     @Override
@@ -93,7 +109,10 @@ final class SimDispatcher extends Dispatcher {
         if (message instanceof Failed failed) {
             process.actorFailed(failed.child().path().toStringWithoutAddress(), failed.cause());
         } else if (message instanceof Watch watch && loop.running() != null) {
-            requireSameHost(watch);
+            requireSameHost(loop.running(), watch.watchee(), process);
+        } else if (message instanceof DeathWatchNotification end && loop.running() != null) {
+            // A message adapter takes a watch without a dispatcher, so it shows only now.
+            requireSameHost(process, end.actor(), loop.running());
         }
         Outbox outbox = loop.outbox();
         if (outbox != null && message instanceof DeathWatchNotification) {
@@ -104,11 +123,11 @@ final class SimDispatcher extends Dispatcher {
         }
     }
 
-    private void requireSameHost(Watch watch) {
-        if (loop.running() != process) {
+    private static void requireSameHost(LoopProcess watcher, ActorRef watched, LoopProcess owner) {
+        if (watcher != owner) {
             throw new InvariantViolation("an actor of host "
-                    + loop.running().hostName() + " watches " + watch.watchee().path()
-                    + " of host " + process.hostName()
+                    + watcher.hostName() + " watches " + watched.path()
+                    + " of host " + owner.hostName()
                     + ": watching across hosts is not supported; use Transport.onPeerLost");
         }
     }

@@ -36,7 +36,11 @@ final class SimMessageQueue
         this.loop = process.loop();
         this.trace = loop.trace();
         this.path = path;
-        this.actorHash = Hashes.fold(process.hostHash(), Hashes.text(path));
+        this.actorHash = actorHash(process, path);
+    }
+
+    static long actorHash(LoopProcess process, String path) {
+        return Hashes.fold(process.hostHash(), Hashes.text(path));
     }
 
     @Override

@@ -10,8 +10,8 @@
  * ended; no thread is ever started. The trace sees a delivery where a mailbox gives a message out.
  *
  * <p>Left out: system messages (watch, supervision) never cross hosts; a watch across hosts stops
- * the run with the reason. Mailboxes that an actor asks for by name (bounded, priority) work, but
- * their deliveries are not in the trace.
+ * the run with the reason. Mailboxes that an actor asks for by name (bounded, priority) work; their
+ * deliveries are not in the trace if a classic actor requires their kind.
  *
  * <p>Sources: Akka 2.8.5 {@code akka.dispatch.Dispatcher}, {@code Mailbox},
  * {@code akka.actor.Scheduler}.

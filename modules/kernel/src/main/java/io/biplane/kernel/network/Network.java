@@ -1,12 +1,12 @@
 package io.biplane.kernel.network;
 
-import io.biplane.kernel.network.TcpSender.Attempt;
 import akka.actor.ActorRef;
 
 import io.biplane.base.random.Latency;
 import io.biplane.base.random.Streams;
 import io.biplane.kernel.host.StreamMessage;
 import io.biplane.kernel.loop.EventLoop;
+import io.biplane.kernel.network.TcpSender.Attempt;
 import io.biplane.kernel.wire.ActorAddress;
 import io.biplane.kernel.wire.WireCodecs;
 

@@ -192,8 +192,7 @@ final class TcpSender extends SimEvent {
 
     /** Sends a message. */
     void send(Packet packet, Passage passage, Attempt first) {
-        Sent sent =
-                new Sent(packet, passage, network.loop().nowNanos(), reason(passage, first));
+        Sent sent = new Sent(packet, passage, network.loop().nowNanos(), reason(passage, first));
         boolean waits = timeouts > 0 || !unacknowledged.isEmpty() && isConnecting(packet.from);
         unacknowledged.add(sent);
         boolean isHeard = !waits && transmit(sent, sent.missing, first);

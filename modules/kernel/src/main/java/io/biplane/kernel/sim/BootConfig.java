@@ -34,6 +34,15 @@ final class BootConfig {
     private static final List<String> CLUSTER = List.of("akka.cluster.", "akka.remote.");
 
     private static final List<String> WITH_THREADS = List.of("Dispatcher", "PinnedDispatcher");
+    private static final List<String> DEFAULT_MAILBOXES = List.of(
+            "akka.actor.default-mailbox.mailbox-type",
+            "akka.actor.typed.default-mailbox.mailbox-type");
+
+    /** Akka's defaults, which the kernel's stands in for. */
+    private static final List<String> PLAIN_MAILBOXES = List.of(
+            "akka.dispatch.UnboundedMailbox", "akka.dispatch.SingleConsumerOnlyUnboundedMailbox");
+
+    private static final String BREAKERS = "akka.circuit-breaker";
     private static final String PROVIDER = "akka.actor.provider";
     private static final String LOG_LEVEL = "akka.loglevel";
     private static final String SCHEDULER = "akka.scheduler.implementation";
@@ -51,8 +60,8 @@ final class BootConfig {
     }
 
     private static Config over(Config defaults) {
-        return withoutCluster(
-                withoutOrderOfClassPath(KERNEL.withFallback(defaults).resolve()));
+        Config merged = KERNEL.withFallback(defaults).resolve();
+        return withoutCluster(withoutOrderOfClassPath(withoutChanceAndThreads(merged)));
     }
 
     /**
@@ -65,16 +74,42 @@ final class BootConfig {
         if (!overlay.isResolved()) {
             throw new IllegalArgumentException("the configuration has substitutions: resolve() it");
         }
-        Config simulated =
-                withOwnProvider(withErrorsLogged(withoutThreads(overlay.root()).toConfig()));
+        Config simulated = withOwnProvider(withErrorsLogged(withoutChanceAndThreads(overlay)));
         boolean hasAkkasDefaults = overlay.hasPath(SCHEDULER)
                 && !overlay.getString(SCHEDULER).equals(CONFIG.getString(SCHEDULER));
-        return (hasAkkasDefaults ? over(simulated) : simulated).withFallback(CONFIG);
+        return (hasAkkasDefaults ? withMailboxesOf(overlay, over(simulated)) : simulated)
+                .withFallback(CONFIG);
     }
 
-    /** Akka's local provider draws the uids of actors at random (docs/decisions/0310). */
+    /** A default mailbox that is bounded, or has priorities, is part of what a service does. */
+    private static Config withMailboxesOf(Config overlay, Config merged) {
+        Config config = merged;
+        for (String path : DEFAULT_MAILBOXES) {
+            if (overlay.hasPath(path) && !PLAIN_MAILBOXES.contains(overlay.getString(path))) {
+                config = config.withValue(path, overlay.getValue(path));
+            }
+        }
+        return config;
+    }
+
+    /** Circuit breakers that are looked up by name would draw their jitter from real chance. */
+    private static Config withoutChanceAndThreads(Config written) {
+        Config config = withoutThreads(written.root()).toConfig();
+        for (Map.Entry<String, Object> breaker : entries(written, BREAKERS)) {
+            String factor = path(BREAKERS, breaker.getKey()) + ".random-factor";
+            if (config.hasPath(factor) && config.getDouble(factor) != 0) {
+                config = config.withValue(factor, ConfigValueFactory.fromAnyRef(0.0));
+            }
+        }
+        return config;
+    }
+
+    /**
+     * Akka's local provider draws the uids of actors at random (docs/decisions/0310); the others
+     * open real ports.
+     */
     private static Config withOwnProvider(Config overlay) {
-        return overlay.hasPath(PROVIDER) && overlay.getString(PROVIDER).equals("local")
+        return overlay.hasPath(PROVIDER)
                 ? overlay.withValue(PROVIDER, CONFIG.getValue(PROVIDER))
                 : overlay;
     }
@@ -91,7 +126,7 @@ final class BootConfig {
     private static ConfigObject withoutThreads(ConfigObject section) {
         ConfigValue type = section.get("type");
         if (type != null && WITH_THREADS.contains(String.valueOf(type.unwrapped()))) {
-            return section.withValue("type", CONFIG.getValue("akka.actor.default-dispatcher.type"));
+            return section.withValue("type", KERNEL.getValue("akka.actor.default-dispatcher.type"));
         }
         ConfigObject simulated = section;
         // By keys: a set of entries hashes all that lies below them.
@@ -106,7 +141,8 @@ final class BootConfig {
 
     /** An object that has hidden a plain value ignores all further fallbacks. */
     static Config closed(Config overlay) {
-        return withoutThreads(of(overlay).root())
+        return of(overlay)
+                .root()
                 .withFallback(ConfigValueFactory.fromAnyRef(false))
                 .toConfig();
     }

@@ -56,4 +56,15 @@ class BootConfigTest {
         assertThat(SystemClassLoader.INSTANCE.getResources("reference.conf").hasMoreElements())
                 .isFalse();
     }
+
+    @Test
+    void a_configuration_brings_neither_threads_nor_ports_nor_chance() {
+        Config config = BootConfig.of(ConfigFactory.parseString(
+                "akka.actor.provider = cluster, akka.circuit-breaker.db.random-factor = 0.5"));
+
+        assertThat(config.getString("akka.actor.provider")).startsWith("io.biplane.");
+        assertThat(config.getDouble("akka.circuit-breaker.db.random-factor")).isZero();
+        // Of a library's reference.conf: Akka's own has one.
+        assertThat(config.getString("akka.io.pinned-dispatcher.type")).startsWith("io.biplane.");
+    }
 }

@@ -205,6 +205,11 @@ public abstract class Kind {
         return format(value);
     }
 
+    /** The value, not NULL, as a Java program expects it: as JDBC 4.2 maps dates and times. */
+    public Object toJava(Object value) {
+        return value;
+    }
+
     /** The value as PostgreSQL sends it in binary format, without the length before it. */
     public abstract byte[] toBinary(Object value);
 

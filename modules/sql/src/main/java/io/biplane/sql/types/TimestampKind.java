@@ -2,6 +2,9 @@ package io.biplane.sql.types;
 
 import io.biplane.sql.types.style.TextStyle;
 
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,6 +12,8 @@ import java.util.Optional;
 final class TimestampKind extends Kind.OfLong {
     /** Digits of a second that are kept; no other precision can be asked for. */
     private static final int PRECISION = 6;
+
+    private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final String standardName;
 
@@ -34,6 +39,12 @@ final class TimestampKind extends Kind.OfLong {
     @Override
     public String format(Object value) {
         return TimestampText.format((Long) value, isZoned());
+    }
+
+    @Override
+    public Object toJava(Object value) {
+        LocalDateTime inUtc = EPOCH.plus((Long) value, ChronoUnit.MICROS);
+        return isZoned() ? inUtc.atOffset(ZoneOffset.UTC) : inUtc;
     }
 
     @Override

@@ -12,9 +12,9 @@ public sealed interface Step {
      * @param sql with {@code $n} placeholders
      * @param params values of the placeholders: {@code Long}, {@code String} or {@code Boolean}; an
      *     {@code Integer} is taken as a {@code Long}
-     * @param then the next step by the rows returned, in which NULL is null, when the statement
-     *     succeeded; it must draw nothing and change nothing, as an interrupted operation may begin
-     *     again
+     * @param then the next step by the rows returned, in which NULL is null and a timestamp is
+     *     microseconds since 2000, when the statement succeeded; it must draw nothing and change
+     *     nothing, as an interrupted operation may begin again
      */
     record Statement(String sql, List<Object> params, Function<List<List<Object>>, Step> then)
             implements Step {

@@ -40,6 +40,15 @@ public abstract class ElementsKind extends Kind {
         return Optional.of(element);
     }
 
+    /** A list, in which NULL is null. */
+    @Override
+    public final List<Object> toJava(Object value) {
+        return ((SqlArray) value)
+                .elements().stream()
+                        .map(one -> one == Null.NULL ? null : element.toJava(one))
+                        .toList();
+    }
+
     @Override
     public final Object at(Object value, long subscript) {
         List<Object> elements = ((SqlArray) value).elements();

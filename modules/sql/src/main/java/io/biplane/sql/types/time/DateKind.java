@@ -53,8 +53,13 @@ public final class DateKind extends Kind.OfLong {
     }
 
     @Override
+    public LocalDate toJava(Object value) {
+        return LocalDate.ofEpochDay((Long) value + EPOCH_DAY);
+    }
+
+    @Override
     public String format(Object value) {
-        LocalDate day = LocalDate.ofEpochDay((Long) value + EPOCH_DAY);
+        LocalDate day = toJava(value);
         boolean isBeforeChrist = day.getYear() < 1;
         return String.format(
                 Locale.ROOT,

@@ -11,6 +11,8 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -49,6 +51,15 @@ public final class TimeKind extends Kind.OfLong {
             throw DataErrors.fieldOutOfRange(text);
         }
         return micros;
+    }
+
+    /** 24:00 is the last instant that Java has, as with pgjdbc. */
+    @Override
+    public LocalTime toJava(Object value) {
+        long micros = (Long) value;
+        return micros == Interval.DAY_MICROS
+                ? LocalTime.MAX
+                : LocalTime.MIDNIGHT.plus(micros, ChronoUnit.MICROS);
     }
 
     @Override
