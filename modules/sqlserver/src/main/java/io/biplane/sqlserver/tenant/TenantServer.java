@@ -198,7 +198,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         TenantServerProtocol.News.INSTANCES_CHANGED, this::onInstancesChanged)
                 .onMessageEquals(TenantServerProtocol.News.INTERVAL_CHANGED, this::beginIntervals)
                 .onMessageEquals(TenantServerProtocol.Drain.INSTANCE, this::onDrain)
-                .onMessageEquals(TenantServerProtocol.Crash.INSTANCE, this::onCrash)
+                .onMessage(TenantServerProtocol.Crash.class, this::onCrash)
                 .build();
     }
 
@@ -445,7 +445,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         return this;
     }
 
-    private Behavior<TenantServerProtocol.Command> onCrash() {
+    private Behavior<TenantServerProtocol.Command> onCrash(TenantServerProtocol.Crash crash) {
+        crash.failing().run();
         setup.services()
                 .emit(new SqlServerChange.TenantCrashed(
                         state.tenant(), state.name(), setup.node()));

@@ -52,11 +52,13 @@ public final class TenantServerProtocol {
         INSTANCE
     }
 
-    /** Fails, as a bug would make it. */
+    /**
+     * Fails, as a bug would make it.
+     *
+     * @param failing run as it does; never, if the server is gone before
+     */
     @TraceName("tenant-server.crash")
-    public enum Crash implements Command {
-        INSTANCE
-    }
+    public record Crash(Runnable failing) implements Command {}
 
     @TraceName("tenant-server.kv-answered")
     record KvAnswered(BatchAnswer answer) implements Command {}

@@ -106,7 +106,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
 
     /** Makes a server fail. */
     @TraceName("virtual-clusters.crash")
-    public record Crash(String virtualCluster) implements Command {}
+    public record Crash(String virtualCluster, Runnable failing) implements Command {}
 
     /**
      * Has a server read its own rows; when there is no such server here, answered at once, or not
@@ -452,7 +452,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     private Behavior<Command> onCrash(Crash crash) {
         for (Entry entry : entries.values()) {
             if (entry.tenant.name().equals(crash.virtualCluster())) {
-                entry.server.tell(TenantServerProtocol.Crash.INSTANCE);
+                entry.server.tell(new TenantServerProtocol.Crash(crash.failing()));
             }
         }
         return this;

@@ -95,7 +95,21 @@ public final class Explainer {
             Silences.Silence part = new Silences.Silence(silence.fromNanos(), until);
             return witness(load, part).map(witness -> ofAll(witness, part)).orElse(List.of());
         };
-        return Chains.fromTheStart(upTo.apply(silence.untilNanos()), silence.fromNanos(), upTo);
+        List<Cause> chain =
+                Chains.fromTheStart(upTo.apply(silence.untilNanos()), silence.fromNanos(), upTo);
+        List<Cause> last = atItsEnd(load, silence);
+        return Chains.addsStep(last, chain) ? Chains.inTurn(chain, last) : chain;
+    }
+
+    /** A silence may outlast what began it: why its last second was one, if its witness was gone. */
+    private List<Cause> atItsEnd(String load, Silences.Silence silence) {
+        Silences.Silence end = new Silences.Silence(
+                silence.untilNanos() - Reasons.TOLD_NANOS_MIN, silence.untilNanos());
+        return witness(load, silence)
+                .filter(first -> first.operation().doneAtNanos() < end.fromNanos())
+                .flatMap(first -> witness(load, end))
+                .map(last -> beforeAll(last, end))
+                .orElse(List.of());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.testbed.result.FaultWindow;
+import java.util.regex.Pattern;
 import static io.biplane.testbed.cause.PathWaits.machine;
 
 import io.biplane.testbed.detail.Cause;
@@ -99,7 +101,22 @@ final class MachineReasons {
         List<Cause> chain = new ArrayList<>();
         chain.add(new Cause(waited, step.fromNanos(), waited(waited) + found.host()));
         chain.addAll(troubles.withStep("it", found));
+        if (found.isOfServer()) {
+            keepingDown(found, step).ifPresent(chain::add);
+        }
         return chain;
+    }
+
+    /** No SQL server is started before each actor of the last one has stopped. */
+    private Optional<Cause> keepingDown(Trouble lost, Step step) {
+        String own = ".*virtual-clusters(/" + Pattern.quote(lost.server()) + "(/.*)?)?";
+        return FaultWindows.gravest(
+                        new FaultWindows(troubles.steps())
+                                .naming(lost.host(), FaultWindow.Subject.ACTOR)
+                                .filter(stall -> stall.label().matches(own)),
+                        Math.max(lost.fromNanos(), step.fromNanos()),
+                        Math.min(lost.untilNanos(), step.untilNanos()))
+                .map(FaultWindows::cause);
     }
 
     /** What requests wait for while that is wrong with a machine. */

@@ -1,5 +1,6 @@
 package io.biplane.testbed.cluster;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
@@ -336,9 +337,12 @@ public final class SimNode {
         return host().hasActor("/user/virtual-clusters/" + virtualCluster);
     }
 
-    /** Makes the SQL server of a virtual cluster on this node fail. */
-    public void crashTenant(String virtualCluster) {
-        process.ifPresent(system -> system.tell(new NodeCommand.CrashTenant(virtualCluster)));
+    /** Makes the SQL server of a virtual cluster on this node fail; tells later whether it has. */
+    public BooleanSupplier crashTenant(String virtualCluster) {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        process.ifPresent(system -> system.tell(
+                new NodeCommand.CrashTenant(virtualCluster, () -> hasFailed.set(true))));
+        return hasFailed::get;
     }
 
     /**

@@ -1,5 +1,9 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.timeline.ProcessVerb;
+import java.util.function.BooleanSupplier;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
@@ -33,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Faults of network, disk, CPU and clock: translates each verb into a fault, and leaves its end to
+ * Faults of network, disk, CPU, clock and SQL servers: translates each verb into a fault, and leaves its end to
  * {@link LastingFaults}.
  */
 final class FaultVerbs {
@@ -81,6 +85,7 @@ final class FaultVerbs {
         table.add(MachineFault.DamageDisk.class, this::damageDisk);
         table.add(MachineFault.SlowCpu.class, this::slowCpu);
         table.add(MachineFault.LoseCores.class, this::loseCores);
+        table.add(ProcessVerb.CrashSqlServer.class, this::crashServers);
         table.add(ClientFault.PauseClients.class, this::pauseClients);
         table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
         table.add(MachineFault.ClockJump.class, this::jumpClock);
@@ -351,10 +356,41 @@ final class FaultVerbs {
                 of(firing).begin(new HostFault.Pause(), List.of(Loads.hostOf(verb.load()))));
     }
 
+    /** A server that is failing already, or whose process ends first, never takes the order. */
+    void crashServers(ProcessVerb.CrashSqlServer crash, Firing firing) {
+        String name = world.clusters().addressOf(crash.virtualCluster());
+        String none = "no SQL server of " + crash.virtualCluster();
+        List<SimNode> running = firing.nodes().stream()
+                .map(world.clusters()::node)
+                .filter(SimNode::isRunning)
+                .toList();
+        Map<String, BooleanSupplier> failed = new LinkedHashMap<>();
+        running.forEach(node -> failed.put(node.name(), node.crashTenant(name)));
+        if (running.stream().anyMatch(node -> node.hasSqlServer(name))) {
+            lasting.atItsEnd(firing, () -> {
+                boolean isInPart = failed.values().stream().anyMatch(BooleanSupplier::getAsBoolean);
+                Consumer<String> spared = firing.sparing(failed.size());
+                failed.forEach((node, hasFailed) -> {
+                    if (!hasFailed.getAsBoolean()
+                            && (!isInPart || StepEffects.isNamed(node, crash.sides().get(0)))) {
+                        spared.accept(none + " on " + node + " took the order to fail");
+                    }
+                });
+            });
+        } else if (!running.isEmpty()) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT,
+                    none + " was on " + String.join(", ", firing.nodes()));
+        }
+        firing.progress().complete();
+    }
+
     void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
         if (!world.loads().hasSession(verb.load())) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT, "no client of " + verb.load() + " had a session");
+        } else {
+            lasting.judgePauses(firing, List.of(Loads.hostOf(verb.load())));
         }
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();

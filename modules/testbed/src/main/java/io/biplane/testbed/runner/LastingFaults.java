@@ -158,8 +158,7 @@ final class LastingFaults {
                 && verb.outlivesProcess()
                 && !showsInPowerLoss(verb)
                 && !isJudgedByRefusals) {
-            long nowNanos = world.simulation().nowNanos();
-            atItsEnd(firing, () -> judgePauses(firing, nowNanos));
+            judgePauses(firing, firing.nodes());
         }
         lasting.put(id, new Lasting(firing, fault, danger));
         fault.onEnd(() -> ended(id));
@@ -169,13 +168,15 @@ final class LastingFaults {
     }
 
     /** A process feels nothing of a fault that comes and goes while it stands still. */
-    private void judgePauses(Firing firing, long sinceNanos) {
-        if (firing.nodes().stream()
-                .allMatch(node -> world.simulation().host(node).cpu().isPausedSince(sinceNanos))) {
-            firing.nodes()
-                    .forEach(node -> firing.missed(
-                            StepOutcome.Ending.NO_EFFECT, "it lay within a pause of " + node));
-        }
+    void judgePauses(Firing firing, List<String> hosts) {
+        long sinceNanos = world.simulation().nowNanos();
+        atItsEnd(firing, () -> {
+            if (hosts.stream()
+                    .allMatch(host -> world.simulation().host(host).cpu().isPausedSince(sinceNanos))) {
+                hosts.forEach(host -> firing.missed(
+                        StepOutcome.Ending.NO_EFFECT, "it lay within a pause of " + host));
+            }
+        });
     }
 
     /** {@code heal}: it is over when the nodes that it starts are up. */

@@ -32,8 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback, tenant
- * crash.
+ * Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback.
  */
 final class NodeVerbs {
     private final World world;
@@ -71,7 +70,6 @@ final class NodeVerbs {
         table.add(ProcessVerb.Kill.class, this::kill);
         table.add(ProcessVerb.PowerOff.class, this::powerOff);
         table.add(ProcessVerb.Wipe.class, this::wipe);
-        table.add(ProcessVerb.CrashSqlServer.class, this::crashTenant);
         table.add(ProcessVerb.AbandonTransaction.class, this::abandonTransaction);
         table.add(ProcessVerb.HostileClient.class, this::hostileClient);
     }
@@ -113,20 +111,6 @@ final class NodeVerbs {
         bringBack(firing, disruption);
     }
 
-    void crashTenant(ProcessVerb.CrashSqlServer crash, Firing firing) {
-        String name = world.clusters().addressOf(crash.virtualCluster());
-        List<SimNode> running =
-                nodes(firing).stream().filter(SimNode::isRunning).toList();
-        if (!running.isEmpty() && running.stream().noneMatch(node -> node.hasSqlServer(name))) {
-            firing.missed(
-                    StepOutcome.Ending.NO_EFFECT,
-                    "no SQL server of " + crash.virtualCluster() + " was on "
-                            + String.join(", ", firing.nodes()));
-        }
-        running.forEach(node -> node.crashTenant(name));
-        firing.progress().complete();
-    }
-
     void abandonTransaction(ProcessVerb.AbandonTransaction verb, Firing firing) {
         String name = world.clusters().addressOf(verb.virtualCluster());
         firing.progress().awaits(StepOutcome.Ending.NO_EFFECT, "the statement was not answered");
@@ -143,9 +127,12 @@ final class NodeVerbs {
                     world.traceFault(node.name(), "clients.abandon");
                     node.abandonTransaction(name, verb.statement(), result -> {
                         result.error()
-                                .ifPresent(error ->
-                                        spared.accept("there is no transaction on " + node.name()
-                                                + ": " + error.code() + " " + error.message()));
+                                .map(error -> error.code() + " " + error.message())
+                                .or(() -> Optional.of(result.commandTag())
+                                        .filter(List.of("COMMIT", "ROLLBACK")::contains)
+                                        .map(tag -> "the statement ends it with " + tag))
+                                .ifPresent(why -> spared.accept(
+                                        "there is no transaction on " + node.name() + ": " + why));
                         next.run();
                     });
                 },

@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner.step;
 
+import java.util.function.IntPredicate;
+import java.util.OptionalInt;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -192,11 +194,7 @@ public final class StepEffects {
         }
         Set<String> seen = new LinkedHashSet<>();
         List<String> spared = new ArrayList<>();
-        // Of a partition into three, two sides that are left are still apart.
-        long liveSideCount = names.stream()
-                .filter(side -> side.stream()
-                        .anyMatch(name -> idle(verb, clusters.node(name), runs).isEmpty()))
-                .count();
+        boolean areApart = areTwoLeft(verb, sides, runs);
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
             int idleCount = 0;
@@ -214,7 +212,7 @@ public final class StepEffects {
                 }
             }
             if (idleCount == names.get(i).size()) {
-                List<String> told = liveSideCount >= 2 ? spared : reasons;
+                List<String> told = areApart ? spared : reasons;
                 names.get(i)
                         .forEach(
                                 name -> idle(verb, clusters.node(name), runs).ifPresent(told::add));
@@ -226,6 +224,19 @@ public final class StepEffects {
                         reasons.stream().map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why)),
                         spared.stream().map(why -> new Miss(StepOutcome.Ending.IN_PART, why)))
                 .toList();
+    }
+
+    /** Of a partition into three two sides that are left are still apart; so are nodes and clients. */
+    private boolean areTwoLeft(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
+        List<List<String>> nodes = withoutClients(sides);
+        IntPredicate hasNode = side -> nodes.get(side).stream()
+                .anyMatch(name -> idle(verb, clusters.node(name), runs).isEmpty());
+        IntPredicate hasClients = side -> nodes.get(side).size() < sides.get(side).size()
+                || !loads.isEmpty()
+                        && verb instanceof NetworkFault.Partition partition
+                        && partition.clientsSide().equals(OptionalInt.of(side));
+        return IntStream.range(0, sides.size()).anyMatch(hasNode)
+                && IntStream.range(0, sides.size()).filter(hasNode.or(hasClients)).count() >= 2;
     }
 
     /** Whether a node runs now, or has been started since; to be asked later. */
