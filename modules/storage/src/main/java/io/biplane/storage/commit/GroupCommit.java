@@ -36,6 +36,8 @@ public final class GroupCommit {
     private final Deque<Waiter> waiting = new ArrayDeque<>();
     private Optional<SyncFailedException> broken = Optional.empty();
 
+    private long durableCount;
+
     /** A write that wants to know that it is durable. */
     public interface Waiter {
         void onDurable();
@@ -56,6 +58,16 @@ public final class GroupCommit {
     /** Why nothing can be made durable any more; empty while all is well. */
     public Optional<SyncFailedException> broken() {
         return broken;
+    }
+
+    /** The number of the next write; they count from 0. Of no use once it is broken. */
+    public long nextWrite() {
+        return durableCount + syncing.size() + waiting.size();
+    }
+
+    /** Whether the write of that number is durable. */
+    public boolean isDurable(long write) {
+        return write < durableCount;
     }
 
     /**
@@ -92,6 +104,7 @@ public final class GroupCommit {
             return;
         }
         List<Waiter> durable = syncing;
+        durableCount += durable.size();
         syncing = new ArrayList<>();
         if (broken.isEmpty()) {
             startNext();

@@ -32,7 +32,9 @@ import scala.runtime.BoxedUnit;
 
 import java.io.NotSerializableException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -49,6 +51,9 @@ import java.util.function.Consumer;
  * the process is restarted. When the plugin stops, what still waits fails, because an answer that
  * never comes would hold up all later ones.
  *
+ * <p>A recovery waits for the writes of its persistence id that are under way, and fails if they
+ * do.
+ *
  * <p>Files are opened on a dispatcher for blocking work, because a JVM's first Chronicle Map takes
  * seconds and so does the recovery of a large one. Requests wait meanwhile, in their order; when
  * the files cannot be opened they fail with the reason, and the next one tries again.
@@ -59,11 +64,23 @@ public final class BiplaneJournal extends AsyncWriteJournal {
     /** Akka reads an empty list as "all stored". */
     private static final Iterable<Optional<Exception>> ALL_STORED = List.of();
 
+    /** It takes a read to know that there is nothing. */
+    private static final long PAGE_BYTES = 4_096;
+
     private final PluginStore<LogStore> store;
     private final PayloadSerializer serializer;
     private final GroupCommit commits;
-    /** Answers writes; empty where the store may still be opening. */
+    /**
+     * Answers writes; empty where the store may still be opening, or a circuit breaker is to see
+     * them.
+     */
     private final Optional<DirectWrites> direct;
+
+    /** By persistence id: the number of its last write, while that is not durable. */
+    private final Map<String, Long> unsynced = new LinkedHashMap<>();
+
+    /** The disk that a recovery waits for; empty where reading takes no virtual time. */
+    private final Optional<Disk> readFrom;
 
     /** Whether writes of the last process may still be lost. */
     private boolean inheritsUnsynced;
@@ -77,12 +94,17 @@ public final class BiplaneJournal extends AsyncWriteJournal {
         String form = config.getString("form");
         this.store = open(form, config);
         this.commits = new GroupCommit(this::startSync);
-        this.direct = form.equals(PersistencePlugins.SIMULATED_DISK)
+        boolean isOfApplication = config.hasPath(PersistencePlugins.OF_APPLICATION);
+        this.readFrom = isOfApplication
+                ? Optional.of(
+                        HostServices.of(context().system().settings().setup()).disk())
+                : Optional.empty();
+        boolean isSimulated = form.equals(PersistencePlugins.SIMULATED_DISK);
+        this.direct = isSimulated && !isOfApplication
                 ? Optional.of(new DirectWrites(commits, self(), this::storeAll))
                 : Optional.empty();
-        this.inheritsUnsynced = direct.isPresent()
-                && store.opened() instanceof DiskLogStore disk
-                && disk.hasUnsynced();
+        this.inheritsUnsynced =
+                isSimulated && store.opened() instanceof DiskLogStore disk && disk.hasUnsynced();
     }
 
     private PluginStore<LogStore> open(String form, Config config) {
@@ -137,10 +159,15 @@ public final class BiplaneJournal extends AsyncWriteJournal {
     @Override
     public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
         return ReceiveBuilder.create()
-                .match(SyncEnded.class, ended -> commits.onSyncEnded(ended.outcome()))
+                .match(SyncEnded.class, this::onSyncEnded)
                 .match(PluginStore.Ended.class, store::onEnded)
                 .build()
                 .onMessage();
+    }
+
+    private void onSyncEnded(SyncEnded ended) {
+        commits.onSyncEnded(ended.outcome());
+        unsynced.values().removeIf(commits::isDurable);
     }
 
     @Override
@@ -201,6 +228,7 @@ public final class BiplaneJournal extends AsyncWriteJournal {
             return Optional.of(unfit);
         }
         open.append(write.persistenceId(), batch);
+        unsynced.put(write.persistenceId(), commits.nextWrite());
         return Optional.empty();
     }
 
@@ -286,7 +314,19 @@ public final class BiplaneJournal extends AsyncWriteJournal {
             long highest = open.highestSequenceNumber(persistenceId);
             // What is recovered is taken for durable. Files are forced when they are opened.
             inheritsUnsynced &= open instanceof DiskLogStore disk && disk.hasUnsynced();
-            return inheritsUnsynced ? whenDurable(highest) : Futures.successful(highest);
+            Future<Long> durable = inheritsUnsynced || unsynced.containsKey(persistenceId)
+                    ? whenDurable(highest)
+                    : Futures.successful(highest);
+            return readFrom.isPresent() && open instanceof DiskLogStore log
+                    ? afterReading(log.bytes(persistenceId, fromSequenceNr), durable)
+                    : durable;
         });
+    }
+
+    private Future<Long> afterReading(long bytes, Future<Long> result) {
+        Promise<Long> read = Futures.promise();
+        readFrom.orElseThrow()
+                .transfer(Math.max(PAGE_BYTES, bytes), () -> read.completeWith(result));
+        return read.future();
     }
 }

@@ -106,6 +106,14 @@ public final class DiskLogStore implements LogStore {
         });
     }
 
+    /** Size of the batches of a log from a sequence number on. */
+    synchronized long bytes(String log, long from) {
+        long[] sum = {0};
+        volume.log(log)
+                .forEach(from, Long.MAX_VALUE, entry -> sum[0] += entry.batch().sizeBytes());
+        return sum[0];
+    }
+
     @Override
     public Syncer syncer() {
         return disk::sync;

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 
 import io.biplane.storage.chronicle.ChronicleSizing;
 import io.biplane.storage.plugin.PluginFiles;
@@ -29,7 +30,17 @@ public final class PersistencePlugins {
     /** Form in files. */
     public static final String FILES = "files";
 
-    private static final String OWN_JOURNAL = "biplane.persistence.journal.";
+    /** Key of a journal that stands in for an application's, and takes no short cuts. */
+    static final String OF_APPLICATION = "of-application";
+
+    private static final List<String> KEPT_OF_JOURNAL = List.of(
+            "event-adapters",
+            "event-adapter-bindings",
+            "circuit-breaker",
+            "recovery-event-timeout",
+            "replay-filter");
+    private static final List<String> KEPT_OF_SNAPSHOTS =
+            List.of("only-one-snapshot", "circuit-breaker");
 
     private PersistencePlugins() {}
 
@@ -79,11 +90,13 @@ public final class PersistencePlugins {
 
     /**
      * An application's configuration with its plugins on the simulated disk, resolved. It keeps
-     * what decides how the application behaves: event adapters, {@code only-one-snapshot}, and the
-     * stash of its event-sourced actors.
+     * what decides how the application behaves: of the plugins that it names the event adapters,
+     * circuit breakers, replay filter, limit of a recovery and {@code only-one-snapshot}; the stash
+     * of its event-sourced actors; and whether Java serialization is allowed. A recovery waits for
+     * the disk.
      *
      * @param node names the plugin instances and their volumes
-     * @param application as it is in production, with the plugins {@code biplane.persistence.*}
+     * @param application as it is in production
      */
     public static Config simulated(String node, Config application) {
         Config reference = ConfigFactory.defaultReference();
@@ -92,21 +105,36 @@ public final class PersistencePlugins {
         Config written = application.resolve(
                 ConfigResolveOptions.defaults().appendResolver(new Defaults(reference)));
         Config own = written.withFallback(reference);
-        Config kept = own.withOnlyPath("akka.persistence.typed");
-        for (String key : List.of("event-adapters", "event-adapter-bindings")) {
-            if (own.hasPath(OWN_JOURNAL + key)) {
-                kept = kept.withValue(journalId(node) + "." + key, own.getValue(OWN_JOURNAL + key));
-            }
-        }
-        Config plugins = kept.withValue(
-                        snapshotsId(node) + ".only-one-snapshot",
-                        own.getValue("biplane.persistence.snapshot-store.only-one-snapshot"))
+        Config journal = kept(own, "journal", KEPT_OF_JOURNAL)
+                .withValue(OF_APPLICATION, ConfigValueFactory.fromAnyRef(true));
+        Config plugins = own.withOnlyPath("akka.persistence.typed")
+                .withFallback(own.withOnlyPath("akka.actor.allow-java-serialization"))
+                .withValue(journalId(node), journal.root())
+                .withValue(
+                        snapshotsId(node),
+                        kept(own, "snapshot-store", KEPT_OF_SNAPSHOTS).root())
                 .withFallback(simulated(node));
         // An entity may name its plugins by their ids.
         return plugins.withValue("biplane.persistence.journal", plugins.getValue(journalId(node)))
                 .withValue(
                         "biplane.persistence.snapshot-store", plugins.getValue(snapshotsId(node)))
                 .withFallback(written);
+    }
+
+    /** Some settings of the plugin that an application names, or else of Biplane's. */
+    private static Config kept(Config application, String kind, List<String> keys) {
+        String named = application.getString("akka.persistence." + kind + ".plugin");
+        String id = !named.isEmpty() && application.hasPath(named)
+                ? named
+                : "biplane.persistence." + kind;
+        Config plugin = application
+                .getConfig(id)
+                .withFallback(
+                        application.getConfig("akka.persistence." + kind + "-plugin-fallback"));
+        return keys.stream()
+                .map(plugin::withOnlyPath)
+                .reduce(Config::withFallback)
+                .orElseThrow();
     }
 
     /**

@@ -10,6 +10,23 @@ import org.junit.jupiter.api.Test;
 /** What a simulation keeps of an application's configuration. */
 class PersistencePluginsTest {
     @Test
+    void when_anApplicationHasAnotherJournal_then_whatItSaysOfThatStays() {
+        Config simulated = PersistencePlugins.simulated("a", ConfigFactory.parseString("""
+                akka.actor.allow-java-serialization = on
+                akka.persistence.journal.plugin = jdbc-journal
+                jdbc-journal { class = x.Jdbc, event-adapters.up = "shop.Upcaster" }
+                """));
+        Config journal = simulated.getConfig(PersistencePlugins.journalId("a"));
+
+        assertThat(journal.getString("class")).isEqualTo(BiplaneJournal.class.getName());
+        assertThat(journal.getString("event-adapters.up")).isEqualTo("shop.Upcaster");
+        assertThat(journal.getString("circuit-breaker.call-timeout"))
+                .as("Akka's own")
+                .isEqualTo("10s");
+        assertThat(simulated.getBoolean("akka.actor.allow-java-serialization")).isTrue();
+    }
+
+    @Test
     void when_anApplicationIsSimulated_then_itsAdaptersAndItsStashStay() {
         Config simulated = PersistencePlugins.simulated("a", ConfigFactory.parseString("""
                 akka.persistence.journal.plugin = "biplane.persistence.journal"
