@@ -3,6 +3,7 @@ package io.biplane.junit;
 import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
 import io.biplane.junit.bytecode.TestCode;
+import io.biplane.junit.bytecode.UnseenExtensions;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
 
@@ -42,6 +43,7 @@ public final class BiplaneExtension
         RealTimeUse.refuse(code);
         TestCode whole = code.withWhatIsAllowed();
         LostAssertions.refuse(whole);
+        UnseenExtensions.refuse(whole, plan.test().classes());
         Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
         if (plan.only().isPresent()) {
             return Stream.of(SeedInvocation.wanted(

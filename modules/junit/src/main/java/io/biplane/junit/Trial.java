@@ -2,7 +2,7 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.instance.TestMistake;
-import io.biplane.junit.logs.NodesOffConsole;
+import io.biplane.junit.logs.QuietLogs;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.Shrinker.Removable;
@@ -140,10 +140,11 @@ final class Trial {
     private Run runHere(long seed, Part part, Optional<Path> folder) {
         return plan.test().isWithoutClusters()
                 ? new Run(
-                        new ActorTrial(plan.test(), body, claims, seed).run(folder),
+                        QuietLogs.ofActors(
+                                () -> new ActorTrial(plan.test(), body, claims, seed).run(folder)),
                         Course.NONE,
                         Set.of())
-                : NodesOffConsole.during(() -> runClusters(seed, part, folder));
+                : QuietLogs.ofClusters(() -> runClusters(seed, part, folder));
     }
 
     private Run runClusters(long seed, Part part, Optional<Path> folder) {

@@ -444,6 +444,17 @@ class AkkaHidesNothingTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void unserializable(Simulation simulation, SimClock clock) {
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.<Cases>ignore(),
+                            ConfigFactory.parseString("akka.actor.serialize-messages = on"))
+                    .tell(this);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
         void waits(Simulation simulation, SimClock clock) throws Exception {
             new CompletableFuture<String>().get();
         }
@@ -487,6 +498,7 @@ class AkkaHidesNothingTest {
         "actorWaits, an actor waits in join() or get()",
         "watchedAdapter, an actor of host b watches akka://a/user/child/",
         "loggedFromABoundedMailbox, the last straw",
+        "unserializable, serialize-messages has dropped a message",
         "timeout,    CompletableFuture.orTimeout",
         "commonPool, CompletableFuture.thenRunAsync"
     })

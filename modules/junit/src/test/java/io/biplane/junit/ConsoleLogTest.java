@@ -6,6 +6,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
@@ -99,5 +100,21 @@ class ConsoleLogTest {
     void an_actor_of_the_tests_own_fails_aloud() {
         assertThat(Launched.run(FailingActor.class, folder).messages()).isEmpty();
         assertThat(printed).anyMatch(line -> line.contains("a cent is missing"));
+    }
+
+    static class LooksAtLevels {
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation) {
+            simulation.runFor(1_000);
+            assertThat(((Logger) LoggerFactory.getLogger("akka")).getLevel()).isEqualTo(Level.WARN);
+        }
+    }
+
+    /** An ordinary test may wait for a line of Akka's, as its test kit does. */
+    @Test
+    void akka_is_quiet_only_while_a_run_lasts() {
+        assertThat(Launched.run(LooksAtLevels.class, folder).messages()).isEmpty();
+
+        assertThat(((Logger) LoggerFactory.getLogger("akka")).getLevel()).isNull();
     }
 }

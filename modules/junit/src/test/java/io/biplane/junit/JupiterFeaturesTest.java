@@ -7,13 +7,16 @@ import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.kernel.sim.Simulation;
 
+import org.assertj.core.api.AutoCloseableSoftAssertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestTag;
@@ -189,5 +192,50 @@ class JupiterFeaturesTest {
     void a_test_has_the_tag() {
         assertThat(Launched.run(AssumesOddSeeds.class, folder).nodes().get(0).getTags())
                 .containsExactly(TestTag.create("biplane"));
+    }
+
+    static class ClosesItsAssertions {
+        @AutoClose
+        final AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions();
+
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation) {
+            simulation.runFor(1_000);
+            softly.fail("collected");
+        }
+    }
+
+    @Test
+    void what_a_seeds_field_throws_when_it_is_closed_fails_that_seed() {
+        assertThat(Launched.run(ClosesItsAssertions.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("seed 1", "collected");
+    }
+
+    static class RegistersItsAssertions {
+        @RegisterExtension
+        @SuppressWarnings("deprecation") // builds still have it
+        final org.assertj.core.api.JUnitJupiterSoftAssertions softly =
+                new org.assertj.core.api.JUnitJupiterSoftAssertions();
+
+        @BiplaneTest(seeds = 1)
+        void uses(Simulation simulation) {
+            simulation.runFor(1_000);
+            softly.fail("collected");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void doesWithout(Simulation simulation) {
+            simulation.runFor(1_000);
+        }
+    }
+
+    @Test
+    void a_test_that_uses_an_extension_which_nobody_calls_is_refused() {
+        assertThat(Launched.run(RegistersItsAssertions.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains(".uses uses the @RegisterExtension 'softly'", "assertSoftly");
     }
 }

@@ -67,6 +67,8 @@ public final class LostAssertions {
     /** An {@code assert} in the code that is tested is that code's own matter. */
     private static boolean asserts(Reference reached, Reference callback, TestCode code) {
         return LIBRARIES.contains(reached.owner())
+                || reached.owner().equals("org/mockito/Mockito")
+                        && reached.name().startsWith("verify")
                 || reached.kind() == Kind.THROW
                         && reached.owner().equals("java/lang/AssertionError")
                         && code.isOfTheTest(callback.owner())

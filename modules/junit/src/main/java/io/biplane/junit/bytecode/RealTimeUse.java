@@ -30,6 +30,9 @@ public final class RealTimeUse {
             Map.entry("java/security/SecureRandom", List.of("getInstance", "getInstanceStrong")),
             Map.entry("scala/concurrent/ExecutionContext", List.of("global")),
             Map.entry("akka/dispatch/ExecutionContexts", List.of("global")),
+            Map.entry("org/awaitility/Awaitility", List.of("await", "with", "given", "waitAtMost")),
+            Map.entry("org/mockito/Mockito", List.of("timeout", "after")),
+            Map.entry("org/mockito/BDDMockito", List.of("timeout", "after")),
             Map.entry("java/util/Timer", List.of("<init>")),
             Map.entry("java/util/concurrent/locks/LockSupport", List.of("parkNanos", "parkUntil")),
             Map.entry("java/lang/StrictMath", List.of("random")),
@@ -91,7 +94,7 @@ public final class RealTimeUse {
                 && project.ancestry(call.owner()).stream().anyMatch(owner -> isReal(owner, call));
     }
 
-    private static boolean isReal(String owner, Reference call) {
+    static boolean isReal(String owner, Reference call) {
         List<String> names = REAL.get(owner);
         return names != null && (names.isEmpty() || names.contains(call.name()))
                 || owner.startsWith("java/")

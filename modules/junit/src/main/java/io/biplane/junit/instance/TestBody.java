@@ -6,16 +6,22 @@ import org.junit.jupiter.api.extension.ExecutableInvoker;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Calls a test method as JUnit does, as often as there are seeds. */
 public final class TestBody {
+    private static final String AUTO_CLOSE = "org.junit.jupiter.api.AutoClose";
+
     private final ExtensionContext context;
     private final ExecutableInvoker invoker;
 
@@ -49,8 +55,39 @@ public final class TestBody {
                 methods(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
                         .forEach(method -> attempt(thrown, () -> invoker.invoke(method, instance)));
             }
+            for (int i = instances.size() - 1; i >= 0; i--) {
+                closeFields(instances.get(i), thrown);
+            }
         }
         return AlsoFailed.firstOf(thrown.stream().map(injected::explained).toList());
+    }
+
+    /** Those with {@code @AutoClose}, which JUnit has from 5.11 on. */
+    private static void closeFields(Object instance, List<Throwable> thrown) {
+        for (Field field : ReflectionSupport.findFields(
+                instance.getClass(),
+                ModifierSupport::isNotStatic,
+                HierarchyTraversalMode.BOTTOM_UP)) {
+            Stream.of(field.getAnnotations())
+                    .filter(one -> one.annotationType().getName().equals(AUTO_CLOSE))
+                    .forEach(one -> attempt(
+                            thrown,
+                            () -> ReflectionSupport.tryToReadFieldValue(field, instance)
+                                    .toOptional()
+                                    .ifPresent(held -> call(held, (String) call(one, "value")))));
+        }
+    }
+
+    /** By an interface where one has the method: the class may be closed to us. */
+    private static Object call(Object target, String name) {
+        Class<?> type = target instanceof AutoCloseable && name.equals("close")
+                ? AutoCloseable.class
+                : target.getClass();
+        return ReflectionSupport.invokeMethod(
+                ReflectionSupport.findMethod(type, name)
+                        .orElseThrow(() -> new TestMistake(
+                                "@AutoClose: " + type.getName() + " has no method " + name + "()")),
+                target);
     }
 
     /** Anything a test throws is its failure. */
@@ -72,7 +109,10 @@ public final class TestBody {
         List<Object> known = context.getRequiredTestInstances().getAllInstances();
         List<Object> made = new ArrayList<>();
         for (Object one : known) {
-            Constructor<?> constructor = one.getClass().getDeclaredConstructors()[0];
+            Constructor<?> constructor = Stream.of(one.getClass().getDeclaredConstructors())
+                    .filter(written -> !written.isSynthetic())
+                    .findFirst()
+                    .orElseThrow();
             made.add(
                     made.isEmpty()
                             ? invoker.invoke(constructor)

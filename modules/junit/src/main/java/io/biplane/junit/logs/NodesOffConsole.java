@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * <p>All else passes: a test's own actors, which have no cluster; the loggers of its workloads and
  * checkers; and a logger that is set to {@code DEBUG}.
  */
-public final class NodesOffConsole extends Filter<ILoggingEvent> {
+final class NodesOffConsole extends Filter<ILoggingEvent> {
     /** Set while a thread runs a cluster. */
     private static final ThreadLocal<Boolean> RUNS_CLUSTER = new ThreadLocal<>();
 
@@ -33,7 +33,7 @@ public final class NodesOffConsole extends Filter<ILoggingEvent> {
     }
 
     /** Does a run of clusters on this thread. */
-    public static <T> T during(Supplier<T> run) {
+    static <T> T during(Supplier<T> run) {
         install();
         RUNS_CLUSTER.set(true);
         try {

@@ -1,23 +1,28 @@
 package io.biplane.junit.logs;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.Configurator;
-import ch.qos.logback.core.spi.ContextAwareBase;
+import io.biplane.testbed.files.NodeLogs;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Lets simulated nodes say warnings and errors alone. Without a configuration Logback prints
- * everything, which are a hundred lines a virtual millisecond. Whatever configuration there is
- * comes after this one, and may say otherwise.
+ * Keeps simulations quiet while they run, and leaves the logging of a build's other tests alone. It
+ * names no class of Logback, which a build may have replaced; that one logs as it is configured.
  */
-public final class QuietLogs extends ContextAwareBase implements Configurator {
+public final class QuietLogs {
     static final List<String> SIMULATED = List.of("akka", "io.biplane", "net.openhft");
 
-    @Override
-    public ExecutionStatus configure(LoggerContext context) {
-        SIMULATED.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
-        return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+    private QuietLogs() {}
+
+    /** Does a run of a test's own actors on this thread. */
+    public static <T> T ofActors(Supplier<T> run) {
+        return NodeLogs.isLogback() ? WarningsOnly.during(run) : run.get();
+    }
+
+    /** Does a run of clusters on this thread. */
+    public static <T> T ofClusters(Supplier<T> run) {
+        return NodeLogs.isLogback()
+                ? WarningsOnly.during(() -> NodesOffConsole.during(run))
+                : run.get();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.junit.bytecode;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -155,5 +156,19 @@ class RealTimeUseTest {
             })
     void what_is_not_reached_or_not_the_projects_passes(String method) {
         assertThatCode(() -> search(method)).doesNotThrowAnyException();
+    }
+
+    /** Libraries that this module does not have on its class path. */
+    @ParameterizedTest
+    @CsvSource({
+        "org/awaitility/Awaitility, await()Lorg/awaitility/core/ConditionFactory;, true",
+        "org/mockito/Mockito, after(J)Lorg/mockito/verification/VerificationAfterDelay;, true",
+        "org/mockito/Mockito, never()Lorg/mockito/verification/VerificationMode;, false",
+    })
+    void waits_of_test_libraries_are_real(String owner, String method, boolean isReal) {
+        ClassCode.Reference call = new ClassCode.Reference(
+                ClassCode.Kind.DIRECT, owner, method, "A.java:1", List.of(), false);
+
+        assertThat(RealTimeUse.isReal(owner, call)).isEqualTo(isReal);
     }
 }

@@ -1,8 +1,10 @@
 package io.biplane.kernel.sim;
 
 import akka.actor.ActorRef;
+import akka.actor.dungeon.SerializationCheckFailedException;
 import akka.dispatch.Mailbox;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.cpu.Cpu;
 import io.biplane.kernel.disk.ProcessDisk;
@@ -93,6 +95,12 @@ final class SimProcess extends Peer implements HostServices {
     public void errorLogged(Throwable cause) {
         if (FatalFailures.isAssertion(cause)) {
             loop.fail(cause);
+        } else if (cause instanceof SerializationCheckFailedException) {
+            loop.fail(new InvariantViolation(
+                    "akka.actor.serialize-messages has dropped a message; switch it off if that has"
+                            + " an ActorRef of another host, which cannot be serialized here: "
+                            + cause.getMessage(),
+                    cause));
         }
     }
 

@@ -49,7 +49,8 @@ public interface NodeCommand {
 
     /** Makes the SQL server of a virtual cluster on this node fail, as a bug in it would. */
     @TraceName("node.crash-tenant")
-    record CrashTenant(String virtualCluster, Runnable failing) implements SystemClusterSupervisor.Command {}
+    record CrashTenant(String virtualCluster, Runnable failing)
+            implements SystemClusterSupervisor.Command {}
 
     /**
      * Changes a node's standing in the cluster; any node can be asked.

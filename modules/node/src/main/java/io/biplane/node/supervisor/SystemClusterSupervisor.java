@@ -340,7 +340,8 @@ public final class SystemClusterSupervisor {
     }
 
     private Behavior<Command> onCrashTenant(NodeCommand.CrashTenant crash) {
-        parts.virtualClusters().tell(new VirtualClusters.Crash(crash.virtualCluster(), crash.failing()));
+        parts.virtualClusters()
+                .tell(new VirtualClusters.Crash(crash.virtualCluster(), crash.failing()));
         return Behaviors.same();
     }
 

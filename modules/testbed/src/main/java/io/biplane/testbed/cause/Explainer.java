@@ -101,7 +101,9 @@ public final class Explainer {
         return Chains.addsStep(last, chain) ? Chains.inTurn(chain, last) : chain;
     }
 
-    /** A silence may outlast what began it: why its last second was one, if its witness was gone. */
+    /**
+     * A silence may outlast what began it: why its last second was one, if its witness was gone.
+     */
     private List<Cause> atItsEnd(String load, Silences.Silence silence) {
         Silences.Silence end = new Silences.Silence(
                 silence.untilNanos() - Reasons.TOLD_NANOS_MIN, silence.untilNanos());

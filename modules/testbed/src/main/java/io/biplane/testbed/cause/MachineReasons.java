@@ -1,7 +1,5 @@
 package io.biplane.testbed.cause;
 
-import io.biplane.testbed.result.FaultWindow;
-import java.util.regex.Pattern;
 import static io.biplane.testbed.cause.PathWaits.machine;
 
 import io.biplane.testbed.detail.Cause;
@@ -9,10 +7,12 @@ import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
 import io.biplane.testbed.path.Losses;
+import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds why a machine was waited for. Of several things that were wrong with it or the way to it,

@@ -54,25 +54,18 @@ public final class NodeLogs implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        listen();
+        if (isLogback()) {
+            Appender.listen();
+        }
         OF_THREAD.set(this);
     }
 
     /**
-     * One appender serves all runs and stays: Logback may miss one that is added while another
-     * thread logs.
+     * Whether SLF4J logs by Logback. A build may have another; then the files have changes of state
+     * alone.
      */
-    private static synchronized void listen() {
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-            if (root.getAppender(Appender.NAME) == null) {
-                Appender appender = new Appender();
-                appender.setName(Appender.NAME);
-                appender.setContext(context);
-                appender.start();
-                root.addAppender(appender);
-            }
-        }
+    public static boolean isLogback() {
+        return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
     }
 
     /** A change of state, as a line. */
@@ -139,6 +132,22 @@ public final class NodeLogs implements AutoCloseable {
     /** Takes what actors log while a thread's simulation runs. */
     private static final class Appender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         static final String NAME = "biplane-node-logs";
+
+        /**
+         * One appender serves all runs and stays: Logback may miss one that is added while another
+         * thread logs.
+         */
+        static synchronized void listen() {
+            LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+            Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+            if (root.getAppender(NAME) == null) {
+                Appender appender = new Appender();
+                appender.setName(NAME);
+                appender.setContext(context);
+                appender.start();
+                root.addAppender(appender);
+            }
+        }
 
         @Override
         protected void append(ILoggingEvent event) {

@@ -1,9 +1,5 @@
 package io.biplane.testbed.runner;
 
-import io.biplane.scenario.timeline.ProcessVerb;
-import java.util.function.BooleanSupplier;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
@@ -13,6 +9,7 @@ import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.client.Loads;
@@ -29,16 +26,19 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.LastCore;
 import io.biplane.testbed.runner.step.StepEffects;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Faults of network, disk, CPU, clock and SQL servers: translates each verb into a fault, and leaves its end to
- * {@link LastingFaults}.
+ * Faults of network, disk, CPU, clock and SQL servers: translates each verb into a fault, and
+ * leaves its end to {@link LastingFaults}.
  */
 final class FaultVerbs {
     /**
@@ -372,7 +372,8 @@ final class FaultVerbs {
                 Consumer<String> spared = firing.sparing(failed.size());
                 failed.forEach((node, hasFailed) -> {
                     if (!hasFailed.getAsBoolean()
-                            && (!isInPart || StepEffects.isNamed(node, crash.sides().get(0)))) {
+                            && (!isInPart
+                                    || StepEffects.isNamed(node, crash.sides().get(0)))) {
                         spared.accept(none + " on " + node + " took the order to fail");
                     }
                 });

@@ -172,7 +172,8 @@ final class LastingFaults {
         long sinceNanos = world.simulation().nowNanos();
         atItsEnd(firing, () -> {
             if (hosts.stream()
-                    .allMatch(host -> world.simulation().host(host).cpu().isPausedSince(sinceNanos))) {
+                    .allMatch(host ->
+                            world.simulation().host(host).cpu().isPausedSince(sinceNanos))) {
                 hosts.forEach(host -> firing.missed(
                         StepOutcome.Ending.NO_EFFECT, "it lay within a pause of " + host));
             }

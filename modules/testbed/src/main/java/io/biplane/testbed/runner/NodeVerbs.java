@@ -31,9 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback.
- */
+/** Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback. */
 final class NodeVerbs {
     private final World world;
     private final Waiting waiting;

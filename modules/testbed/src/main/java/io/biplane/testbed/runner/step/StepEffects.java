@@ -1,7 +1,5 @@
 package io.biplane.testbed.runner.step;
 
-import java.util.function.IntPredicate;
-import java.util.OptionalInt;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -27,10 +25,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -226,17 +226,23 @@ public final class StepEffects {
                 .toList();
     }
 
-    /** Of a partition into three two sides that are left are still apart; so are nodes and clients. */
+    /**
+     * Of a partition into three two sides that are left are still apart; so are nodes and clients.
+     */
     private boolean areTwoLeft(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
         List<List<String>> nodes = withoutClients(sides);
         IntPredicate hasNode = side -> nodes.get(side).stream()
                 .anyMatch(name -> idle(verb, clusters.node(name), runs).isEmpty());
-        IntPredicate hasClients = side -> nodes.get(side).size() < sides.get(side).size()
-                || !loads.isEmpty()
-                        && verb instanceof NetworkFault.Partition partition
-                        && partition.clientsSide().equals(OptionalInt.of(side));
+        IntPredicate hasClients =
+                side -> nodes.get(side).size() < sides.get(side).size()
+                        || !loads.isEmpty()
+                                && verb instanceof NetworkFault.Partition partition
+                                && partition.clientsSide().equals(OptionalInt.of(side));
         return IntStream.range(0, sides.size()).anyMatch(hasNode)
-                && IntStream.range(0, sides.size()).filter(hasNode.or(hasClients)).count() >= 2;
+                && IntStream.range(0, sides.size())
+                                .filter(hasNode.or(hasClients))
+                                .count()
+                        >= 2;
     }
 
     /** Whether a node runs now, or has been started since; to be asked later. */
