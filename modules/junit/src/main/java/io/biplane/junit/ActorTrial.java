@@ -84,6 +84,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
         try (Simulation simulation = Simulation.builder()
                 .seed(seed)
                 .exploreInterleavings(true)
+                .exploreArrivals(true)
                 .stopOn(BUGS)
                 .decisions(draws)
                 .build()) {

@@ -1,5 +1,7 @@
 package io.biplane.junit.actors;
 
+import akka.actor.ReceiveTimeout;
+import akka.actor.Terminated;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.actor.typed.internal.TimerSchedulerImpl;
 
@@ -68,6 +70,11 @@ public final class MessageLog implements TraceListener, AutoCloseable {
         }
     }
 
+    @Override
+    public void onAside(long atNanos, String host, String what, Object subject) {
+        add(atNanos, host, what + ": " + text(subject));
+    }
+
     /** With the line that threw, or that has asked a library to assert. */
     @Override
     public void onActorFailed(long atNanos, String host, String actor, Throwable cause) {
@@ -90,6 +97,13 @@ public final class MessageLog implements TraceListener, AutoCloseable {
         String actor = delivery.host() + delivery.actor().substring(USER.length());
         if (delivery.message() instanceof TimerSchedulerImpl.TimerMsg timer) {
             add(delivery.atNanos(), actor, "timer " + text(timer.key()));
+        } else if (delivery.message() instanceof Terminated end) {
+            add(
+                    delivery.atNanos(),
+                    actor,
+                    "hears of the end of " + end.actor().path().toStringWithoutAddress());
+        } else if (delivery.message() instanceof ReceiveTimeout) {
+            add(delivery.atNanos(), actor, "receive timeout");
         } else if (!isAkkas(delivery.message())) {
             add(delivery.atNanos(), actor, text(delivery.message()));
         }

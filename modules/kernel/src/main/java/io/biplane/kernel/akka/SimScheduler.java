@@ -150,6 +150,11 @@ public final class SimScheduler extends AbstractScheduler {
         }
 
         @Override
+        public long overtakesWithinNanos() {
+            return 0;
+        }
+
+        @Override
         public boolean belongsTo(Object process) {
             return owner == process;
         }

@@ -66,6 +66,11 @@ public final class MachineClock {
 
     /** Moves the clock by {@code nanos} at once, forwards or backwards. */
     public void jump(long nanos) {
+        loop.trace().aside(loop.nowNanos(), faults.host(), "clock jumps, in ns", nanos);
+        move(nanos);
+    }
+
+    private void move(long nanos) {
         long gainedNanos = gained(loop.nowNanos() - anchorAtNanos, wrong.ppm());
         wrong = new Wrong(wrong.offsetNanos(), wrong.ppm(), wrong.gainedNanos() + gainedNanos);
         anchorWallNanos = wallNanos() + nanos;
@@ -85,6 +90,7 @@ public final class MachineClock {
         if (Math.abs(ppm) >= HostFault.DRIFT_PPM_LIMIT) {
             throw new IllegalArgumentException("drift must be below a million ppm, is " + ppm);
         }
+        loop.trace().aside(loop.nowNanos(), faults.host(), "clock drifts, in ppm", ppm);
         ownDriftPpm = ppm;
         settle();
     }
@@ -118,10 +124,10 @@ public final class MachineClock {
         ppm = Math.max(-limit, Math.min(limit, ppm));
         // Only then: each jump rounds what the drift has gained so far to whole nanoseconds.
         if (offsetNanos != wrong.offsetNanos() || ppm != driftPpm) {
-            jump(offsetNanos - wrong.offsetNanos());
+            move(offsetNanos - wrong.offsetNanos());
             // What a drift has gained goes with it: the clock is set right, as NTP would do.
             long gainedNanos = ppm == driftPpm ? wrong.gainedNanos() : gainedByDrifts();
-            jump(gainedNanos - wrong.gainedNanos());
+            move(gainedNanos - wrong.gainedNanos());
             wrong = new Wrong(offsetNanos, ppm - ownDriftPpm, gainedNanos);
             driftPpm = ppm;
         }

@@ -57,7 +57,7 @@ public final class ActiveFault {
 
     /** Lets it end at an instant, unless it is ended before; the instant named last counts. */
     public ActiveFault until(long atNanos) {
-        endsAtNanos = atNanos;
+        endsAtNanos = loop.notPast(atNanos);
         loop.at(atNanos, new SimEvent() {
             @Override
             public void fire() {

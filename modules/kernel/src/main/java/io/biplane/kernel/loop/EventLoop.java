@@ -24,6 +24,9 @@ public final class EventLoop implements SimulationContext {
     private final Trace trace;
     private final Causes causes = new Causes();
     private final SimRandom order;
+    /** Null where ready tasks always come first (hot path, hence no Optional). */
+    private final Overtaking overtaking;
+
     private final long stepsPerMilliMax;
     private ReadyRing ready;
 
@@ -53,10 +56,12 @@ public final class EventLoop implements SimulationContext {
      * A loop at instant 0.
      *
      * @param order stream that draws the next ready task, or null for first in, first out
+     * @param arrivals stream that draws whether an event overtakes ready tasks, or null for never
      * @param stepsPerMilliMax more steps than this within a virtual millisecond are taken for an
      *     endless loop
      */
-    public EventLoop(Trace trace, SimRandom order, long stepsPerMilliMax) {
+    public EventLoop(Trace trace, SimRandom order, SimRandom arrivals, long stepsPerMilliMax) {
+        this.overtaking = arrivals == null ? null : new Overtaking(arrivals);
         this.trace = trace;
         this.order = order;
         this.stepsPerMilliMax = stepsPerMilliMax;
@@ -113,6 +118,20 @@ public final class EventLoop implements SimulationContext {
         queue.add(Math.max(atNanos, nowNanos), event);
     }
 
+    /**
+     * Lets an instant pass that is meant for the end of a fault.
+     *
+     * @throws IllegalArgumentException when it is over: the fault would never have been
+     */
+    public long notPast(long atNanos) {
+        if (atNanos < nowNanos) {
+            throw new IllegalArgumentException("until takes an instant, and " + atNanos
+                    + " ns is over; for a duration add Simulation.nowNanos(), which is "
+                    + nowNanos);
+        }
+        return atNanos;
+    }
+
     /** Takes an event out; false when it was not queued. */
     public boolean cancel(SimEvent event) {
         return queue.cancel(event);
@@ -142,7 +161,8 @@ public final class EventLoop implements SimulationContext {
      * @return whether there was one
      */
     public boolean step(long limitNanos) {
-        if (!ready.isEmpty()) {
+        boolean isOvertaken = overtaking != null && isOvertaken(limitNanos);
+        if (!isOvertaken && !ready.isEmpty()) {
             runReady();
             return true;
         }
@@ -160,6 +180,17 @@ public final class EventLoop implements SimulationContext {
             fail(thrown);
         }
         return true;
+    }
+
+    private boolean isOvertaken(long limitNanos) {
+        if (ready.isEmpty()) {
+            overtaking.rest();
+            return false;
+        }
+        long at = queue.nextAtNanos();
+        return at <= limitNanos
+                && at != Long.MAX_VALUE
+                && overtaking.lets(queue.peek(), at - nowNanos);
     }
 
     /**

@@ -61,7 +61,7 @@ public final class ActiveRule {
 
     /** Lets it end at an instant, unless it is ended before; the instant named last counts. */
     public ActiveRule until(long atNanos) {
-        endsAtNanos = atNanos;
+        endsAtNanos = loop.notPast(atNanos);
         rules.endAt(this, atNanos);
         return this;
     }

@@ -33,6 +33,9 @@ final class Bottleneck {
             BiPredicate<String, String> isNarrow,
             long bytesPerSecond,
             BiConsumer<Bottleneck, Packet> onward) {
+        if (bytesPerSecond <= 0) {
+            throw new IllegalArgumentException("a rate must be above 0, is " + bytesPerSecond);
+        }
         this.loop = loop;
         this.isNarrow = isNarrow;
         this.bytesPerSecond = bytesPerSecond;

@@ -11,9 +11,18 @@ import io.biplane.base.random.Latency;
  */
 public record LinkSpec(Latency latency, double lossProbability, long bytesPerSecond) {
     public LinkSpec {
-        if (!(lossProbability >= 0 && lossProbability <= 1) || bytesPerSecond < 0) {
-            throw new IllegalArgumentException("loss must be in 0 … 1, bandwidth not negative");
+        share(lossProbability);
+        if (bytesPerSecond < 0) {
+            throw new IllegalArgumentException("a bandwidth is not negative: " + bytesPerSecond);
         }
+    }
+
+    /** @throws IllegalArgumentException when it is no share of lost packets */
+    static double share(double loss) {
+        if (!(loss >= 0 && loss <= 1)) {
+            throw new IllegalArgumentException("loss must be in 0 … 1, is " + loss);
+        }
+        return loss;
     }
 
     /** A lossless link of unlimited bandwidth. */

@@ -120,7 +120,7 @@ public final class Network {
 
     /** Sets one directed link; before all other settings. Empty takes the setting back. */
     public void link(String from, String to, Optional<LinkSpec> spec) {
-        change(() -> topology.link(from, to, spec));
+        change(() -> topology.link(endpoint(from).name(), endpoint(to).name(), spec));
     }
 
     /** The specification in force from one host to another. */
@@ -224,7 +224,7 @@ public final class Network {
         rules().forEach(ActiveRule::end);
     }
 
-    /** Cuts both directions between two groups of hosts: every packet is lost. */
+    /** Cuts both directions between two groups of hosts; TCP sends again what is lost. */
     public ActiveRule partition(Collection<String> one, Collection<String> other) {
         return rules.partition(known(one), known(other));
     }

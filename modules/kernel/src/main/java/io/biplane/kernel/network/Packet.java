@@ -16,6 +16,11 @@ import java.util.function.Consumer;
  * this package.
  */
 public abstract class Packet extends SimEvent {
+    /** Our choice: a few latencies within a region, and a common wait of a thread for its core. */
+    private static final long OVERTAKES_NANOS = 1_000_000;
+
+    static final String CONNECTION_OVER = "with its connection";
+
     final Network network;
     final Peer from;
     final Endpoint to;
@@ -44,6 +49,22 @@ public abstract class Packet extends SimEvent {
 
     int countBytes() {
         return network.framing().bytes(this::destination, message());
+    }
+
+    @Override
+    public final long overtakesWithinNanos() {
+        return OVERTAKES_NANOS;
+    }
+
+    /** Tells listeners that it never reaches whom it is for; no part of the run. */
+    final void lost(String why) {
+        network.loop()
+                .trace()
+                .aside(
+                        network.loop().nowNanos(),
+                        from.hostName(),
+                        "lost on the way to " + to.name() + ", " + why,
+                        message());
     }
 
     /** What rules and watchers see of it now. */
@@ -178,16 +199,19 @@ public abstract class Packet extends SimEvent {
         @Override
         public void fire() {
             if (!to.isPowered()) {
+                lost("which has no power");
                 return;
             }
             if (!target.isAlive()) {
+                lost("whose process has ended");
                 if (to.processOrNull() == null) {
                     network.refuse(this);
                 } else {
                     network.connections().reach(from, to.processOrNull());
                 }
-            } else if (network.connections().reach(from, target)
-                    && (reply.isEmpty() || reply.get().arrives())) {
+            } else if (!network.connections().reach(from, target)) {
+                lost(CONNECTION_OVER);
+            } else if (reply.isEmpty() || reply.get().arrives()) {
                 network.arrived(this);
                 network.connections().resetIfEnded(from, target, receiver);
                 target.receive(receiver, message, sender);
@@ -284,6 +308,7 @@ public abstract class Packet extends SimEvent {
 
         @Override
         public void fire() {
+            lost("by damage");
             if (to.isPowered()) {
                 network.damaged(packet);
             }

@@ -171,6 +171,7 @@ final class Rules {
 
     /** Loses a share of what one group sends to another. */
     ActiveRule lose(String kind, TreeSet<String> senders, TreeSet<String> receivers, double share) {
+        LinkSpec.share(share);
         String name =
                 kind + "(" + String.join(",", senders) + ">" + String.join(",", receivers) + ")";
         return lose(

@@ -397,6 +397,11 @@ final class TcpSender extends SimEvent {
     /** Forgets what was not acknowledged: the connection is over. */
     void reset() {
         network.loop().cancel(this);
+        for (Sent sent : unacknowledged) {
+            if (!sent.isHandedOver) {
+                sent.packet.lost(Packet.CONNECTION_OVER);
+            }
+        }
         unacknowledged.clear();
         state = State.CLEAR;
         timeouts = 0;

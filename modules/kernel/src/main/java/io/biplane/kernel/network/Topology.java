@@ -74,7 +74,7 @@ public final class Topology {
     }
 
     void loss(double share) {
-        loss = share;
+        loss = LinkSpec.share(share);
     }
 
     /** Whether any link loses packets. */

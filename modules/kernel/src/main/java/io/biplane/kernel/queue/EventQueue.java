@@ -95,6 +95,11 @@ public final class EventQueue {
         return Long.MAX_VALUE;
     }
 
+    /** The next event; only right behind a {@link #nextAtNanos} that has found one. */
+    public SimEvent peek() {
+        return slots[(int) (keys[1] & SLOT_MASK)];
+    }
+
     /** Takes the next event out; there must be one ({@link #nextAtNanos} said so). */
     public SimEvent poll() {
         SimEvent event;

@@ -35,4 +35,12 @@ public abstract class SimEvent {
     public boolean belongsTo(Object owner) {
         return false;
     }
+
+    /**
+     * For how long ready tasks may wait so that it comes before them, where arrivals are explored:
+     * 0 if it has to be due already, negative if it never does.
+     */
+    public long overtakesWithinNanos() {
+        return -1;
+    }
 }

@@ -97,9 +97,15 @@ public final class Host {
      *
      * @param overlay configuration on top of the kernel's, for instance ids of persistence
      *     plug-ins; its dispatchers are simulated, whatever they say of threads
-     * @throws IllegalStateException when a process runs already
+     * @throws IllegalStateException when a process runs already, or an actor calls it
      */
     public <T> ActorSystem<T> boot(Function<HostServices, Behavior<T>> program, Config overlay) {
+        if (loop.running() != null) {
+            IllegalStateException inside = new IllegalStateException("an actor boots host " + name
+                    + "; do that in the test, or in Simulation.after");
+            loop.fail(inside); // its supervisor would hide it
+            throw inside;
+        }
         if (process != null) {
             throw new IllegalStateException("host " + name + " runs already");
         }

@@ -66,7 +66,9 @@ public final class Simulation implements AutoCloseable {
         this.streams = new Streams(seed, decisions);
         this.trace = new Trace(builder.isDigesting());
         SimRandom order = builder.isExploring() ? streams.stream("kernel.interleaving") : null;
-        this.loop = new EventLoop(trace, order, builder.stepsPerMilliMax());
+        SimRandom arrivals =
+                builder.isExploringArrivals() ? streams.stream("kernel.arrivals") : null;
+        this.loop = new EventLoop(trace, order, arrivals, builder.stepsPerMilliMax());
         this.network =
                 new Network(loop, streams, builder.codecs(), this::actor, builder.isWireChecking());
         this.inbox = new Inbox(loop);
@@ -298,9 +300,6 @@ public final class Simulation implements AutoCloseable {
      * failures.
      */
     <T> T apart(SimProcess process, Supplier<T> body) {
-        if (loop.running() != null) {
-            throw new IllegalStateException("boot is control: not from within an actor");
-        }
         List<T> result = new ArrayList<>(1);
         enter(() -> loop.runApart(process, () -> result.add(body.get())));
         throwIfFailed();

@@ -33,6 +33,7 @@ public final class SimulationBuilder {
     private enum Switch {
         DIGEST,
         EXPLORE_INTERLEAVINGS,
+        EXPLORE_ARRIVALS,
         STOP_ON_BUGS,
         DRAWN_PHASES,
         WIRE_CHECK
@@ -75,6 +76,14 @@ public final class SimulationBuilder {
      */
     public SimulationBuilder exploreInterleavings(boolean isOn) {
         return set(Switch.EXPLORE_INTERLEAVINGS, isOn);
+    }
+
+    /**
+     * Draws from the stream {@code kernel.arrivals} whether a timer that is due, or a packet that
+     * is due within a millisecond, comes before the tasks that are ready. Off by default.
+     */
+    public SimulationBuilder exploreArrivals(boolean isOn) {
+        return set(Switch.EXPLORE_ARRIVALS, isOn);
     }
 
     /**
@@ -166,6 +175,10 @@ public final class SimulationBuilder {
 
     boolean isDigesting() {
         return on.contains(Switch.DIGEST);
+    }
+
+    boolean isExploringArrivals() {
+        return on.contains(Switch.EXPLORE_ARRIVALS);
     }
 
     boolean isExploring() {

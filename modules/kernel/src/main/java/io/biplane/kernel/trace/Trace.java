@@ -193,6 +193,13 @@ public final class Trace {
         }
     }
 
+    /** Something that a reader of the run needs to know, and that is neither event nor digest. */
+    public void aside(long nowNanos, String host, String what, Object subject) {
+        for (TraceListener listener : listeners) {
+            listener.onAside(nowNanos, host, what, subject);
+        }
+    }
+
     /** An actor threw: an effect of what is carried out now, no event. */
     public void actorFailed(long nowNanos, String host, String actor, Throwable cause) {
         for (TraceListener listener : listeners) {

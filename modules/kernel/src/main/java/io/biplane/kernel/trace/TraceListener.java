@@ -22,4 +22,12 @@ public interface TraceListener {
      * @param actor its path: {@code /user/payments}
      */
     default void onActorFailed(long atNanos, String host, String actor, Throwable cause) {}
+
+    /**
+     * A message is lost for good, or a clock is set.
+     *
+     * @param what in words, behind the host's name
+     * @param subject the message, or the value
+     */
+    default void onAside(long atNanos, String host, String what, Object subject) {}
 }
