@@ -386,6 +386,7 @@ class AkkaHidesNothingTest {
                                     replyTo -> "again",
                                     SECOND,
                                     system.scheduler())
+                            .thenApply(String::valueOf)
                             .toCompletableFuture()
                             .get(1, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException | RuntimeException ignored) {
@@ -455,6 +456,25 @@ class AkkaHidesNothingTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void blockingMailbox(Simulation simulation, SimClock clock) {
+            Config config = ConfigFactory.parseString(
+                    "narrow { mailbox-type = akka.dispatch.BoundedMailbox, mailbox-capacity = 1 }");
+            simulation
+                    .addHost("a", HostSpec.defaults())
+                    .boot(
+                            host -> Behaviors.setup(context -> {
+                                ActorRef<String> child = context.spawn(
+                                        Behaviors.ignore(),
+                                        "child",
+                                        MailboxSelector.fromConfig("narrow"));
+                                List.of("a", "b").forEach(child::tell);
+                                return Behaviors.empty();
+                            }),
+                            config);
+            clock.run("1s");
+        }
+
+        @BiplaneTest(seeds = 1)
         void waits(Simulation simulation, SimClock clock) throws Exception {
             new CompletableFuture<String>().get();
         }
@@ -499,6 +519,7 @@ class AkkaHidesNothingTest {
         "watchedAdapter, an actor of host b watches akka://a/user/child/",
         "loggedFromABoundedMailbox, the last straw",
         "unserializable, serialize-messages has dropped a message",
+        "blockingMailbox, the mailbox of /user/child is full",
         "timeout,    CompletableFuture.orTimeout",
         "commonPool, CompletableFuture.thenRunAsync"
     })

@@ -15,6 +15,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -80,14 +81,19 @@ public final class TestBody {
 
     /** By an interface where one has the method: the class may be closed to us. */
     private static Object call(Object target, String name) {
-        Class<?> type = target instanceof AutoCloseable && name.equals("close")
-                ? AutoCloseable.class
-                : target.getClass();
-        return ReflectionSupport.invokeMethod(
-                ReflectionSupport.findMethod(type, name)
-                        .orElseThrow(() -> new TestMistake(
-                                "@AutoClose: " + type.getName() + " has no method " + name + "()")),
-                target);
+        Class<?> type = target.getClass();
+        Method method = Stream.concat(interfacesOf(type), Stream.of(type))
+                .flatMap(one -> ReflectionSupport.findMethod(one, name).stream())
+                .findFirst()
+                .orElseThrow(() -> new TestMistake(
+                        "@AutoClose: " + type.getName() + " has no method " + name + "()"));
+        return ReflectionSupport.invokeMethod(method, target);
+    }
+
+    private static Stream<Class<?>> interfacesOf(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(one -> Stream.of(one.getInterfaces()))
+                .filter(ModifierSupport::isPublic);
     }
 
     /** Anything a test throws is its failure. */

@@ -2,7 +2,6 @@ package io.biplane.kernel.akka;
 
 import akka.pattern.AskTimeoutException;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.context.SimulationContext;
 
 import scala.Function1;
@@ -16,10 +15,7 @@ import scala.util.Try;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -39,7 +35,7 @@ import java.util.function.Function;
  * <p>Never used under this name: {@link InlineStages} gives a copy of it the original's name, and
  * only in a JVM that simulates. It may refer to nothing that is package-private here.
  */
-public class InlineStage<T> extends CompletableFuture<T> implements Function1<Try<T>, BoxedUnit> {
+public class InlineStage<T> extends GuardedFuture<T> implements Function1<Try<T>, BoxedUnit> {
     private final Future<T> wrapped;
     private final boolean inline = SimulationContext.isActive();
     /** The process that holds this stage; empty outside simulations and in control code. */
@@ -98,41 +94,13 @@ public class InlineStage<T> extends CompletableFuture<T> implements Function1<Tr
     }
 
     @Override
-    public T join() {
-        refuseWaitOfAnActor();
-        return super.join();
-    }
-
-    @Override
-    public T get() throws InterruptedException, ExecutionException {
-        refuseWaitOfAnActor();
-        return super.get();
-    }
-
-    @Override
-    public T get(long timeout, TimeUnit unit)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        refuseWaitOfAnActor();
-        return super.get(timeout, unit);
-    }
-
-    private void refuseWaitOfAnActor() {
-        if (!isDone()
-                && SimulationContext.isActive()
-                && SimulationContext.current().runningProcess().isPresent()) {
-            throw new InvariantViolation("an actor waits in join() or get(), and holds up the one"
-                    + " thread on which the answer could come; use pipeToSelf");
-        }
-    }
-
-    @Override
     public Executor defaultExecutor() {
         return inline ? Runnable::run : super.defaultExecutor();
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new CompletableFuture<>();
+        return inline ? new GuardedFuture<>() : new CompletableFuture<>();
     }
 
     @Override

@@ -48,17 +48,17 @@ final class SimDispatcher extends Dispatcher {
         this.loop = process.loop();
     }
 
-    /** A classic actor that requires a kind of queue, as for its stash, checks the class. */
+    /** A classic actor that requires a kind of queue checks the class. */
     @Override
     public Mailbox createMailbox(Cell actor, MailboxType type) {
         if (type instanceof SimMailboxType
                 || actor.system().mailboxes().hasRequiredType(actor.props().actorClass())) {
             return super.createMailbox(actor, type);
         }
-        String path = actor.self().path().toStringWithoutAddress();
+        String path = SimMailboxType.pathOf(actor.self());
         return super.createMailbox(
                 actor,
-                (owner, system) -> new TracedQueue(type.create(owner, system), process, path));
+                (owner, system) -> TracedQueue.of(type.create(owner, system), process, path));
     }
 
     @Override
@@ -110,7 +110,9 @@ final class SimDispatcher extends Dispatcher {
             process.actorFailed(failed.child().path().toStringWithoutAddress(), failed.cause());
         } else if (message instanceof Watch watch && loop.running() != null) {
             requireSameHost(loop.running(), watch.watchee(), process);
-        } else if (message instanceof DeathWatchNotification end && loop.running() != null) {
+        } else if (message instanceof DeathWatchNotification end
+                && loop.running() != null
+                && !end.actor().path().address().equals(receiver.self().path().address())) {
             // A message adapter takes a watch without a dispatcher, so it shows only now.
             requireSameHost(process, end.actor(), loop.running());
         }

@@ -30,7 +30,12 @@ public final class SimMailboxType implements MailboxType, ProducesMessageQueue<S
 
     @Override
     public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
-        String path = owner.isDefined() ? owner.get().path().toStringWithoutAddress() : "";
-        return new SimMessageQueue(process, path.startsWith(JVM_COUNTED) ? JVM_COUNTED : path);
+        return new SimMessageQueue(process, owner.isDefined() ? pathOf(owner.get()) : "");
+    }
+
+    /** What the trace calls an actor. */
+    static String pathOf(ActorRef actor) {
+        String path = actor.path().toStringWithoutAddress();
+        return path.startsWith(JVM_COUNTED) ? JVM_COUNTED : path;
     }
 }

@@ -1,11 +1,16 @@
 package io.biplane.kernel.akka;
 
 import akka.actor.ActorRef;
+import akka.dispatch.BoundedMessageQueueSemantics;
+import akka.dispatch.DequeBasedMessageQueueSemantics;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.loop.LoopProcess;
 import io.biplane.kernel.trace.Trace;
+
+import java.util.concurrent.BlockingQueue;
 
 /**
  * A queue that an actor has chosen, such as a bounded one or one with priorities, whose deliveries
@@ -18,7 +23,14 @@ final class TracedQueue implements MessageQueue, Trace.Mailboxed {
     private final String path;
     private final long actorHash;
 
-    TracedQueue(MessageQueue chosen, LoopProcess process, String path) {
+    /** A deque stays as it is: the stash of a classic actor checks its class. */
+    static MessageQueue of(MessageQueue chosen, LoopProcess process, String path) {
+        return chosen instanceof DequeBasedMessageQueueSemantics
+                ? chosen
+                : new TracedQueue(chosen, process, path);
+    }
+
+    private TracedQueue(MessageQueue chosen, LoopProcess process, String path) {
         this.chosen = chosen;
         this.process = process;
         this.path = path;
@@ -27,6 +39,14 @@ final class TracedQueue implements MessageQueue, Trace.Mailboxed {
 
     @Override
     public void enqueue(ActorRef receiver, Envelope envelope) {
+        if (chosen instanceof BlockingQueue<?> queue
+                && queue.remainingCapacity() == 0
+                && chosen instanceof BoundedMessageQueueSemantics bounded
+                && bounded.pushTimeOut().length() != 0) {
+            throw new InvariantViolation("the mailbox of " + path + " is full, and would block the"
+                    + " one thread that could empty it; take akka.dispatch.NonBlockingBoundedMailbox,"
+                    + " or a mailbox-push-timeout-time of 0");
+        }
         chosen.enqueue(receiver, envelope);
     }
 

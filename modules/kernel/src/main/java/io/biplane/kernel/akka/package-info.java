@@ -11,7 +11,7 @@
  *
  * <p>Left out: system messages (watch, supervision) never cross hosts; a watch across hosts stops
  * the run with the reason. Mailboxes that an actor asks for by name (bounded, priority) work; their
- * deliveries are not in the trace if a classic actor requires their kind.
+ * deliveries are not in the trace if a classic actor requires their kind, or they are deques.
  *
  * <p>Sources: Akka 2.8.5 {@code akka.dispatch.Dispatcher}, {@code Mailbox},
  * {@code akka.actor.Scheduler}.

@@ -1,6 +1,7 @@
 package io.biplane.storage.journal;
 
 import akka.actor.ActorSystem;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.dispatch.Futures;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
@@ -86,7 +87,8 @@ public final class BiplaneJournal extends AsyncWriteJournal {
     private boolean inheritsUnsynced;
 
     @TraceName("journal.sync-ended")
-    private record SyncEnded(Disk.SyncOutcome outcome) {}
+    private record SyncEnded(Disk.SyncOutcome outcome)
+            implements NoSerializationVerificationNeeded {}
 
     /** Called by Akka with the configuration of the plugin id. */
     public BiplaneJournal(Config config) {

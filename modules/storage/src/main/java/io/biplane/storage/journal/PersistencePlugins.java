@@ -42,6 +42,8 @@ public final class PersistencePlugins {
     private static final List<String> KEPT_OF_SNAPSHOTS =
             List.of("only-one-snapshot", "circuit-breaker");
 
+    private static final ConfigValue NONE = ConfigValueFactory.fromIterable(List.of());
+
     private PersistencePlugins() {}
 
     /** Id of the node's journal plugin. */
@@ -109,6 +111,9 @@ public final class PersistencePlugins {
                 .withValue(OF_APPLICATION, ConfigValueFactory.fromAnyRef(true));
         Config plugins = own.withOnlyPath("akka.persistence.typed")
                 .withFallback(own.withOnlyPath("akka.actor.allow-java-serialization"))
+                // Those that an application starts early are the ones that these stand in for.
+                .withValue("akka.persistence.journal.auto-start-journals", NONE)
+                .withValue("akka.persistence.snapshot-store.auto-start-snapshot-stores", NONE)
                 .withValue(journalId(node), journal.root())
                 .withValue(
                         snapshotsId(node),

@@ -1,6 +1,7 @@
 package io.biplane.storage.plugin;
 
 import akka.actor.ActorRef;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.dispatch.Futures;
 import akka.event.LoggingAdapter;
 
@@ -53,7 +54,7 @@ public final class PluginStore<S extends AutoCloseable> {
     private boolean stopped;
 
     /** Tells the plugin actor that opening has ended; the actor hands it to {@link #onEnded}. */
-    public static final class Ended {
+    public static final class Ended implements NoSerializationVerificationNeeded {
         private final Runnable settle;
 
         private Ended(Runnable settle) {

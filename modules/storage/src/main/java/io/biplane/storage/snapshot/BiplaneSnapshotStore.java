@@ -1,6 +1,7 @@
 package io.biplane.storage.snapshot;
 
 import akka.actor.ActorSystem;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.dispatch.Futures;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
@@ -52,7 +53,8 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
     private Optional<SnapshotMetadata> failed = Optional.empty();
 
     @TraceName("snapshot-store.sync-ended")
-    private record SyncEnded(Disk.SyncOutcome outcome) {}
+    private record SyncEnded(Disk.SyncOutcome outcome)
+            implements NoSerializationVerificationNeeded {}
 
     /** Called by Akka with the configuration of the plugin id. */
     public BiplaneSnapshotStore(Config config) {

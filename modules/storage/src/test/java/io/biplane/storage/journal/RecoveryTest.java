@@ -152,4 +152,19 @@ class RecoveryTest {
         simulation.runFor(2 * SECOND);
         assertThat(told).containsExactly("order=", "stopped");
     }
+
+    @Test
+    void when_anApplicationChecksItsMessagesAndStartsItsPluginsEarly_then_itRunsAllTheSame() {
+        boot(application("""
+                akka.actor.serialize-messages = on
+                akka.persistence.snapshot-store.plugin = akka.persistence.snapshot-store.local
+                akka.persistence.snapshot-store.auto-start-snapshot-stores = [akka.persistence.snapshot-store.local]
+                """));
+
+        spawn("order").tell("paid");
+        simulation.runFor(SECOND);
+        spawn("order");
+
+        assertThat(told).containsExactly("order=", "order=paid");
+    }
 }
