@@ -2,6 +2,7 @@ package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
 import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
@@ -101,6 +102,30 @@ public final class Shrinker {
         firstOf(List.of(
                 best.part().withSteps(steps),
                 best.part().withSteps(steps.stream().map(Step::drawn).toList())));
+        steps();
+        Smallest withAllOperations = best;
+        cutWhileItFails();
+        if (needsNoStepAnyMore(withAllOperations)) {
+            best = withAllOperations;
+            removable.remove(Removable.OPERATIONS);
+            cutWhileItFails();
+        }
+        firstOf(List.of(best.part().even()));
+        return best.part();
+    }
+
+    /**
+     * An operation of a user's may need one before it, as a {@code SET}. Without that it fails as
+     * it did by a fault, and for another reason.
+     */
+    private boolean needsNoStepAnyMore(Smallest before) {
+        return !before.course().steps().isEmpty()
+                && best.course().steps().isEmpty()
+                && best.course().loads().stream()
+                        .anyMatch(load -> load.workload() instanceof WorkloadSpec.Own);
+    }
+
+    private void cutWhileItFails() {
         Part before;
         do {
             before = best.part();
@@ -118,8 +143,6 @@ public final class Shrinker {
                 operations();
             }
         } while (!best.part().equals(before));
-        firstOf(List.of(best.part().even()));
-        return best.part();
     }
 
     /** Goes on with the first that fails. */

@@ -36,6 +36,16 @@ public record ClientConfig(
         return load.schedule().earliestNanos(number, load.clients(), n, last.dueAtNanos());
     }
 
+    /** When an operation has waited long enough. */
+    long runsOutAt(Pending pending) {
+        return pending.dueAtNanos() + load.timeoutNanos();
+    }
+
+    /** Of what was sent: first the operation's time runs out, then the session's. */
+    long patienceEndsAt(Pending sent) {
+        return sent.isCounted() ? sent.lastSentAtNanos() + load.timeoutNanos() : runsOutAt(sent);
+    }
+
     boolean isClosedLoop() {
         return load.schedule().isClosedLoop();
     }

@@ -4,6 +4,8 @@ import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 
+import java.util.Optional;
+
 /**
  * An operation that is due and not over.
  *
@@ -48,6 +50,25 @@ public record Pending(
         return !operation.writes() || hadNoEffect(neverBegan)
                 ? Samples.Outcome.FAILED
                 : Samples.Outcome.UNKNOWN;
+    }
+
+    /**
+     * Whether it is sent again on the next session, of which its application hears nothing. One
+     * that handles errors does so only if the session that is gone never began it, as with a pool.
+     */
+    boolean isSentAgain(boolean neverBegan) {
+        return operation.handler().isPresent()
+                ? neverBegan && at.equals(operation.first())
+                : brokenOff(neverBegan) == Samples.Outcome.FAILED;
+    }
+
+    /** What its application does next about how it has ended, if anything. */
+    Optional<Pending> followUp(OperationRecorder.Ending ending, long nowNanos) {
+        return operation
+                .handler()
+                .filter(any -> ending.outcome() != Samples.Outcome.OK)
+                .flatMap(handler -> handler.after(ending.error().split(" ", 2)[0]))
+                .map(next -> due(next, nowNanos));
     }
 
     /** Whether its client runs it again when it is told to. */

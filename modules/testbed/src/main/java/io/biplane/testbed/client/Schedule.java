@@ -1,5 +1,7 @@
 package io.biplane.testbed.client;
 
+import io.biplane.kernel.trace.Hashes;
+
 /**
  * When the operations of a load are due. Times count from the run's zero.
  *
@@ -11,6 +13,8 @@ package io.biplane.testbed.client;
  * @param rampNanos over which the rate rises evenly from nothing; in a closed loop without a rate,
  *     clients begin one after another
  * @param selection which of them are sent
+ * @param isScattered whether an operation of an open loop is due anywhere in its client's period,
+ *     so that some meet; else all are evenly apart
  */
 public record Schedule(
         boolean isClosedLoop,
@@ -18,7 +22,8 @@ public record Schedule(
         long fromNanos,
         long untilNanos,
         long rampNanos,
-        Selection selection) {
+        Selection selection,
+        boolean isScattered) {
     /** When all are sent. */
     public Schedule(
             boolean isClosedLoop,
@@ -26,7 +31,7 @@ public record Schedule(
             long fromNanos,
             long untilNanos,
             long rampNanos) {
-        this(isClosedLoop, ratePerSecond, fromNanos, untilNanos, rampNanos, Selection.ALL);
+        this(isClosedLoop, ratePerSecond, fromNanos, untilNanos, rampNanos, Selection.ALL, false);
     }
 
     public Schedule {
@@ -50,7 +55,13 @@ public record Schedule(
     Schedule laterBy(long nanos) {
         long until = untilNanos == Long.MAX_VALUE ? untilNanos : untilNanos + nanos;
         return new Schedule(
-                isClosedLoop, ratePerSecond, fromNanos + nanos, until, rampNanos, selection);
+                isClosedLoop,
+                ratePerSecond,
+                fromNanos + nanos,
+                until,
+                rampNanos,
+                selection,
+                isScattered);
     }
 
     /**
@@ -66,11 +77,18 @@ public record Schedule(
             return fromNanos + rampNanos * client / clients;
         }
         double intervalNanos = 1e9 / ratePerSecond;
-        double atFullRate = (client + n * clients) * intervalNanos;
+        double atFullRate = (turn(client, clients, n) + n * clients) * intervalNanos;
         double afterFrom = atFullRate < rampNanos / 2.0
                 ? StrictMath.sqrt(2 * atFullRate * rampNanos)
                 : atFullRate + rampNanos / 2.0;
         return fromNanos + (long) afterFrom;
+    }
+
+    /** By a hash, and no draw: it is the same whichever other operations are sent. */
+    private double turn(int client, int clients, long n) {
+        return isScattered && !isClosedLoop
+                ? (Hashes.fold(Hashes.fold(1, client), n) >>> 11) * 0x1p-53 * clients
+                : client;
     }
 
     /**

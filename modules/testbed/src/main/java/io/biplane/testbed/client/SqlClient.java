@@ -267,27 +267,16 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /** Wakes the client when the next operation has waited long enough, or the session has. */
     private void watchOldest() {
         long next = Math.min(
-                running.map(this::patienceEndsAt).orElse(Long.MAX_VALUE),
-                backlog.isEmpty() ? Long.MAX_VALUE : runsOutAt(backlog.peek()));
+                running.map(config::patienceEndsAt).orElse(Long.MAX_VALUE),
+                backlog.isEmpty() ? Long.MAX_VALUE : config.runsOutAt(backlog.peek()));
         if (next < Long.MAX_VALUE) {
             Duration delay = Duration.ofNanos(Math.max(0, next - sinceZero()));
             timers.startSingleTimer(TimedOut.INSTANCE, TimedOut.INSTANCE, delay);
         }
     }
 
-    private long runsOutAt(Pending pending) {
-        return pending.dueAtNanos() + config.load().timeoutNanos();
-    }
-
-    /** Of what was sent: first the operation's time runs out, then the session's. */
-    private long patienceEndsAt(Pending sent) {
-        return sent.isCounted()
-                ? sent.lastSentAtNanos() + config.load().timeoutNanos()
-                : runsOutAt(sent);
-    }
-
     private boolean isTooOld(Pending pending) {
-        return sinceZero() >= runsOutAt(pending);
+        return sinceZero() >= config.runsOutAt(pending);
     }
 
     private Behavior<Command> onTold(Connection.Told told) {
@@ -372,16 +361,14 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private void over(Pending pending, Ending ending) {
         running = Optional.empty();
         recorder.ended(config, connection.node(), sinceZero(), pending, ending);
-        goOn(pending);
-    }
-
-    private void goOn(Pending last) {
         if (phase == Phase.ENDED) {
             connection.close();
             return;
         }
-        if (config.isClosedLoop()) {
-            scheduleBehind(last);
+        Optional<Pending> next = pending.followUp(ending, sinceZero());
+        next.ifPresent(backlog::addFirst);
+        if (next.isEmpty() && config.isClosedLoop()) {
+            scheduleBehind(pending);
         }
         sendNext();
     }
@@ -436,7 +423,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private Behavior<Command> onTimedOut() {
         String why = "within " + config.load().timeoutNanos() / 1_000_000 + " ms";
         running = running.map(pending -> isTooOld(pending) ? counted(pending, why) : pending);
-        if (running.filter(sent -> sinceZero() >= patienceEndsAt(sent)).isPresent()) {
+        if (running.filter(sent -> sinceZero() >= config.patienceEndsAt(sent)).isPresent()) {
             onConnectionGone(false, "57014");
         }
         while (!backlog.isEmpty() && isTooOld(backlog.peek())) {
@@ -454,7 +441,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /**
      * The session is gone. What certainly did not run, and what only reads, is sent again on the
      * next session, as long as it has time; a write that may have run is over with an unknown
-     * outcome.
+     * outcome. See {@link Pending#isSentAgain}.
      */
     private void onConnectionGone(boolean neverBegan, String why) {
         boolean wasThinking = timers.isTimerActive(Thought.INSTANCE);
@@ -474,8 +461,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         }
         Pending pending = interrupted.get();
         String lost = why + " connection to " + lostNode + " lost";
-        boolean hadNoEffect = pending.hadNoEffect(neverBegan || wasThinking);
-        boolean mayRepeat = hadNoEffect || !pending.operation().writes();
+        boolean isAtRest = neverBegan || wasThinking;
+        boolean hadNoEffect = pending.hadNoEffect(isAtRest);
         if (pending.isCounted() || isTooOld(pending)) {
             over(
                     counted(pending, "in its time"),
@@ -483,8 +470,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                             pending,
                             hadNoEffect ? Samples.Outcome.FAILED : Samples.Outcome.UNKNOWN,
                             lost));
-        } else if (!mayRepeat) {
-            over(pending, Ending.without(pending, Samples.Outcome.UNKNOWN, lost));
+        } else if (!pending.isSentAgain(isAtRest)) {
+            over(pending, Ending.without(pending, pending.brokenOff(isAtRest), lost));
         } else if (phase == Phase.ENDED) {
             counted(pending, AT_THE_END);
         } else {

@@ -77,7 +77,8 @@ public final class Translation {
                         arrivals.fromNanos(),
                         arrivals.untilNanos(),
                         arrivals.rampNanos(),
-                        selection(arrivals)),
+                        selection(arrivals),
+                        load.workload() instanceof WorkloadSpec.Own),
                 load.timeoutNanos());
     }
 

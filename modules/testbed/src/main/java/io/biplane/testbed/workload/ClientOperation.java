@@ -3,6 +3,7 @@ package io.biplane.testbed.workload;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -19,6 +20,8 @@ import java.util.function.Function;
  * @param first its first statement
  * @param refusals by SQLSTATE, what a refusal says that is an answer like any other: the history
  *     value of a success that changed nothing
+ * @param handler hears of its failure; without one its client sends again what a lost connection
+ *     has certainly kept from taking effect. Operations of a user's workload always have one
  */
 public record ClientOperation(
         String f,
@@ -26,7 +29,8 @@ public record ClientOperation(
         Object invoked,
         Unit unit,
         Step.Statement first,
-        SortedMap<String, Object> refusals) {
+        SortedMap<String, Object> refusals,
+        Optional<ErrorHandler> handler) {
     private static final String COMMIT = "COMMIT";
     private static final SortedMap<String, Object> NONE = Collections.emptySortedMap();
 
@@ -43,6 +47,18 @@ public record ClientOperation(
         RETRIED_TRANSACTION
     }
 
+    /** What an application does about an error. */
+    @FunctionalInterface
+    public interface ErrorHandler {
+        /**
+         * The operation that its client runs next, before all that are due; it must draw nothing.
+         *
+         * @param sqlState of the error: also {@code 08006} for a lost connection and {@code 57014}
+         *     for one that was given up, of which nobody may know what they have done
+         */
+        Optional<ClientOperation> after(String sqlState);
+    }
+
     /**
      * One query.
      *
@@ -57,7 +73,8 @@ public record ClientOperation(
             Function<List<List<Object>>, Object> observe) {
         Step.Statement query =
                 new Step.Statement(sql, params, rows -> new Step.Result(observe.apply(rows)));
-        return new ClientOperation(f, false, invoked, Unit.STATEMENT, query, NONE);
+        return new ClientOperation(
+                f, false, invoked, Unit.STATEMENT, query, NONE, Optional.empty());
     }
 
     /** One statement, whose success says no more than its invocation did. */
@@ -71,7 +88,7 @@ public record ClientOperation(
      * that is interrupted some may have taken effect.
      */
     public static ClientOperation oneByOne(String f, Object invoked, Step.Statement first) {
-        return new ClientOperation(f, true, invoked, Unit.STATEMENT, first, NONE);
+        return new ClientOperation(f, true, invoked, Unit.STATEMENT, first, NONE, Optional.empty());
     }
 
     /**
@@ -85,7 +102,8 @@ public record ClientOperation(
                 invoked,
                 Unit.TRANSACTION,
                 new Step.Statement("BEGIN", List.of(), rows -> committed(first)),
-                NONE);
+                NONE,
+                Optional.empty());
     }
 
     /**
@@ -94,11 +112,25 @@ public record ClientOperation(
      *
      * @param sqlState such as 23505
      * @param value what the history has of the operation then
+     * @throws IllegalArgumentException for a lost connection, or 40003: they are no refusals
      */
     public ClientOperation unless(String sqlState, Object value) {
+        if (sqlState.startsWith("08") || sqlState.equals("40003")) {
+            throw new IllegalArgumentException(
+                    sqlState + " is no answer, as '" + f + "' may have taken effect; take onError");
+        }
         SortedMap<String, Object> more = new TreeMap<>(refusals);
         more.put(sqlState, value);
-        return new ClientOperation(f, writes, invoked, unit, first, more);
+        return new ClientOperation(f, writes, invoked, unit, first, more, handler);
+    }
+
+    /**
+     * The same, behind which its client goes on as the application would when it was sent and has
+     * not succeeded: it tries once more, looks what has become of it, or rolls back. That is an
+     * operation of its own in the history, with a timeout of its own.
+     */
+    public ClientOperation onError(ErrorHandler next) {
+        return new ClientOperation(f, writes, invoked, unit, first, refusals, Optional.of(next));
     }
 
     private static Step committed(Step step) {
@@ -123,7 +155,8 @@ public record ClientOperation(
             throw new IllegalStateException("'" + f + "' is no transaction and cannot be retried;"
                     + " make it with ClientOperation.transaction");
         }
-        return new ClientOperation(f, writes, invoked, Unit.RETRIED_TRANSACTION, first, refusals);
+        return new ClientOperation(
+                f, writes, invoked, Unit.RETRIED_TRANSACTION, first, refusals, handler);
     }
 
     /**
@@ -132,7 +165,8 @@ public record ClientOperation(
      * @param times how long the client thinks after the first statement, the second, and so on
      */
     public ClientOperation thinking(List<Duration> times) {
-        return new ClientOperation(f, writes, invoked, unit, thinking(first, times), refusals);
+        return new ClientOperation(
+                f, writes, invoked, unit, thinking(first, times), refusals, handler);
     }
 
     private static Step.Statement thinking(Step.Statement statement, List<Duration> times) {

@@ -9,6 +9,7 @@ import io.biplane.testbed.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -44,7 +45,10 @@ record OwnWorkload(OwnClass<Workload> own, Workload workload) implements Workloa
                 recorded(next.f(), next.invoked()),
                 next.unit(),
                 (Step.Statement) watched(next.f(), next.first()),
-                refusals);
+                refusals,
+                Optional.of(sqlState -> next.handler()
+                        .flatMap(own -> ask("onError of " + next.f(), () -> own.after(sqlState)))
+                        .map(this::watched)));
     }
 
     /**

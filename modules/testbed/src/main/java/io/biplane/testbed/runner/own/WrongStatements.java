@@ -21,9 +21,11 @@ public final class WrongStatements {
 
     /**
      * Source: PostgreSQL's classes of errors: syntax and names, what is not supported, values that
-     * do not fit, a NULL where none may be.
+     * do not fit, a NULL where none may be, a transaction that nobody has rolled back, a statement
+     * that was prepared in another session.
      */
-    private static final List<String> CLASSES = List.of("42", "0A", "22", "23502");
+    private static final List<String> CLASSES =
+            List.of("42", "0A", "22", "23502", "25P02", "26000");
 
     /**
      * These count only of an operation that never succeeds: a step may drop a table, or revoke a
