@@ -12,6 +12,8 @@ import java.util.Optional;
 public final class DamagedStoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String finding;
+
     /**
      * @param store which one, such as {@code records}
      * @param finding what was found where
@@ -20,6 +22,12 @@ public final class DamagedStoreException extends RuntimeException {
         super("the disk's " + store + " are damaged: " + finding
                 + "; a node must not go on with them: give it an empty disk and let the others "
                 + "bring it what it had");
+        this.finding = store + ": " + finding;
+    }
+
+    /** What was found where, without the remedy of a node. */
+    public String finding() {
+        return finding;
     }
 
     /** The damage a failure comes from, however often it was wrapped; empty when from none. */

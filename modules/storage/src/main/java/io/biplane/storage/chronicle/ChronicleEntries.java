@@ -133,9 +133,12 @@ public final class ChronicleEntries implements AutoCloseable {
         }
         boolean begun = false;
         try {
-            files.begin(entries.filling());
+            files.begin(entries.filling(), entries::keys, entries::get);
             begun = true;
             return entries;
+        } catch (MapTooSmall full) {
+            map.close();
+            return open(files.withLargerMap());
         } finally {
             if (!begun) {
                 entries.abandon();
@@ -143,12 +146,21 @@ public final class ChronicleEntries implements AutoCloseable {
         }
     }
 
+    /** Entries come from the log in another order, in which a map that held them may not. */
+    private static final class MapTooSmall extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private List<byte[]> keys() {
+        List<byte[]> keys = new ArrayList<>();
+        forEach((key, unusedBytes) -> keys.add(key));
+        return keys;
+    }
+
     /** Whether each entry is found by its key and is what was put, and all have so many bytes. */
     private boolean holds(long bytes) {
-        List<byte[]> keys = new ArrayList<>();
         try {
-            forEach((key, unusedBytes) -> keys.add(key));
-            return keys.stream()
+            return keys().stream()
                             .mapToLong(key -> (long) key.length + get(key).orElseThrow().length)
                             .sum()
                     == bytes;
@@ -164,8 +176,7 @@ public final class ChronicleEntries implements AutoCloseable {
             public void put(byte[] key, byte[] value) {
                 remove(key);
                 if (!putInMap(key, value)) {
-                    throw new IllegalStateException("the log holds more than its map can: "
-                            + files.orElseThrow().map());
+                    throw new MapTooSmall();
                 }
                 files.orElseThrow().grow((long) key.length + value.length);
             }

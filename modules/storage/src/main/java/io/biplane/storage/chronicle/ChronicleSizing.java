@@ -37,4 +37,9 @@ public record ChronicleSizing(
                     + averageKeyBytes + "+" + averageValueBytes + " bytes, bloat " + bloatFactor);
         }
     }
+
+    /** By more entries: Chronicle Map has a limit for the bloat factor. */
+    ChronicleSizing doubled() {
+        return new ChronicleSizing(2 * entries, averageKeyBytes, averageValueBytes, bloatFactor);
+    }
 }

@@ -10,9 +10,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The files of one store: the log, which is the truth; the map, which is its index and holds the
@@ -79,9 +81,17 @@ final class StoreFiles {
 
     /** The same files with the map deleted, which was found damaged. */
     StoreFiles withoutMap() throws IOException {
+        return forNewMap(found.sizing());
+    }
+
+    /** The same for a map that takes twice as much. */
+    StoreFiles withLargerMap() throws IOException {
+        return forNewMap(found.sizing().doubled());
+    }
+
+    private StoreFiles forNewMap(ChronicleSizing sizing) throws IOException {
         Files.delete(map());
-        return new StoreFiles(
-                directory, name, calls, lock, new FileState(found.sizing(), 0, false), true);
+        return new StoreFiles(directory, name, calls, lock, new FileState(sizing, 0, false), true);
     }
 
     /** Bytes of keys and values that a map which was closed in order has to hold. */
@@ -109,11 +119,21 @@ final class StoreFiles {
         return found.sizing();
     }
 
-    /** Opens the log; an untrusted map was made anew and is filled by {@code replay}. */
-    void begin(EntryLog.Replay replay) throws IOException {
+    /**
+     * Opens the log; an untrusted map was made anew and is filled by {@code replay}. Beside one
+     * that is whole a damaged log is made anew, of its keys and entries.
+     */
+    void begin(
+            EntryLog.Replay replay,
+            Supplier<List<byte[]>> keys,
+            Function<byte[], Optional<byte[]>> entries)
+            throws IOException {
         if (found.clean()) {
             liveBytes = found.liveBytes();
             log = EntryLog.append(calls, directory, name);
+            if (log.isDamaged()) {
+                log.rewrite(keys.get(), entries);
+            }
         } else {
             log = EntryLog.replay(calls, directory, name, replay);
         }

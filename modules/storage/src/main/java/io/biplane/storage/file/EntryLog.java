@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Every change of a set of entries, in order, in files {@code NAME.log.N} that only grow. It is
@@ -132,7 +133,7 @@ public final class EntryLog implements AutoCloseable {
         List<Long> numbers;
         try (var files = Files.list(directory)) {
             numbers = files.map(file -> file.getFileName().toString())
-                    .filter(file -> file.startsWith(prefix) && !file.endsWith(".new"))
+                    .filter(file -> file.matches(Pattern.quote(prefix) + "[0-9]{1,18}"))
                     .map(file -> Long.parseLong(file.substring(prefix.length())))
                     .sorted()
                     .toList();
@@ -155,8 +156,11 @@ public final class EntryLog implements AutoCloseable {
     }
 
     private void readSealed(long number, Replay replay) {
-        FrameFile.readSealed(
-                prefix + number, new ForcedFile(calls, path(number)), body -> decode(body, replay));
+        readFrames(number, body -> decode(body, replay));
+    }
+
+    private void readFrames(long number, Consumer<byte[]> visitor) {
+        FrameFile.readSealed(prefix + number, new ForcedFile(calls, path(number)), visitor);
     }
 
     /** Forces a file and notes in it that all of it is durable: from now on a gap is damage. */
@@ -218,17 +222,52 @@ public final class EntryLog implements AutoCloseable {
         }
         try {
             if (isFull) {
-                synchronized (this) {
-                    seal(last);
-                    countFull(last.number());
-                    begin(last.number() + 1);
-                }
+                beginNext();
             }
             for (int i = 0; i < CLEANED_MAX && full.size() > 1 && isMostlyOld(liveBytes); i++) {
                 clean(full.firstKey(), entries);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot tidy " + directory.resolve(prefix), e);
+        }
+    }
+
+    private synchronized void beginNext() throws IOException {
+        seal(last);
+        countFull(last.number());
+        begin(last.number() + 1);
+    }
+
+    /**
+     * Reads the files before the last; else their damage would stop all changes when they are
+     * cleaned.
+     */
+    public boolean isDamaged() {
+        try {
+            full.keySet().forEach(number -> readFrames(number, body -> {}));
+            return false;
+        } catch (DamagedStoreException damaged) {
+            return true;
+        }
+    }
+
+    /**
+     * Writes all entries again, and drops the files that were there, unread. Before any change.
+     *
+     * @param keys of all entries
+     */
+    public void rewrite(List<byte[]> keys, Function<byte[], Optional<byte[]>> entries)
+            throws IOException {
+        List<Long> old = List.copyOf(full.keySet());
+        for (byte[] key : keys) {
+            put(key, entries.apply(key).orElseThrow());
+            if (lastBytes() >= segmentBytes) {
+                beginNext();
+            }
+        }
+        force();
+        for (long number : old) {
+            drop(number);
         }
     }
 
@@ -262,6 +301,10 @@ public final class EntryLog implements AutoCloseable {
         });
         keys.forEach(key -> entries.apply(key).ifPresent(value -> put(key, value)));
         force();
+        drop(number);
+    }
+
+    private void drop(long number) throws IOException {
         calls.delete(path(number));
         calls.forceDirectory(directory);
         fullBytes -= full.remove(number);

@@ -13,6 +13,9 @@ import java.util.TreeMap;
  * The operating system's files. Keeps open what was written to until it is closed, moved or gone.
  */
 public final class OpenFiles implements FileCalls {
+    /** Java keeps memory outside the heap for each thread, as much as its largest write. */
+    private static final int SLICE_BYTES = 256 << 10;
+
     /** By path. Guarded by this. */
     private final TreeMap<Path, FileChannel> open = new TreeMap<>();
 
@@ -35,9 +38,9 @@ public final class OpenFiles implements FileCalls {
     @Override
     public void write(Path file, long at, byte[] bytes) throws IOException {
         FileChannel channel = channel(file);
-        ByteBuffer rest = ByteBuffer.wrap(bytes);
-        while (rest.hasRemaining()) {
-            channel.write(rest, at + rest.position());
+        for (int done = 0; done < bytes.length; ) {
+            int length = Math.min(SLICE_BYTES, bytes.length - done);
+            done += channel.write(ByteBuffer.wrap(bytes, done, length), at + done);
         }
     }
 

@@ -149,6 +149,10 @@ public final class ChronicleLogStore implements LogStore {
     private Log logForWriting(String name) {
         Log log = logs.get(name);
         if (log == null) {
+            if (!UTF_8.newEncoder().canEncode(name)) {
+                throw new LogWriteException("the persistence id '" + name
+                        + "' has half a surrogate pair, and would be stored as another");
+            }
             long number = logs.size() + 1L; // logs are never taken away
             byte[] bytes = name.getBytes(UTF_8);
             byte[] key = ByteBuffer.allocate(2 + bytes.length)

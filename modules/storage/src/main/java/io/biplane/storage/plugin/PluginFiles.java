@@ -5,6 +5,7 @@ import akka.actor.ActorSystem;
 import com.typesafe.config.Config;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kernel.host.HostSetup;
 import io.biplane.storage.chronicle.ChronicleEntries;
 import io.biplane.storage.chronicle.ChronicleSizing;
@@ -62,7 +63,21 @@ public final class PluginFiles {
                 .get(HostSetup.class)
                 .map(host -> MachineFiles.open(
                         host.services().disk(), directory, name, forNewFile, user))
-                .orElseGet(() -> ChronicleEntries.inFile(directory, name, forNewFile, user));
+                .orElseGet(() -> ofApplication(directory, name, forNewFile, user));
+    }
+
+    /** It has no replicas, so the remedy of a node would throw away its only copy. */
+    private static ChronicleEntries ofApplication(
+            Path directory, String name, ChronicleSizing sizing, String user) {
+        try {
+            return ChronicleEntries.inFile(directory, name, sizing, user);
+        } catch (DamagedStoreException damaged) {
+            throw new IllegalStateException(
+                    "the files in " + directory.toAbsolutePath() + " are damaged ("
+                            + damaged.finding()
+                            + "); keep them, and restore the directory from a backup",
+                    damaged);
+        }
     }
 
     private static Path directory(ActorSystem system, Config plugin) {

@@ -72,6 +72,10 @@ final class ChronicleSnapshotVault implements SnapshotVault {
 
     @Override
     public synchronized void save(String persistenceId, StoredSnapshot snapshot) {
+        if (!UTF_8.newEncoder().canEncode(persistenceId)) {
+            throw new SnapshotWriteException("the persistence id '" + persistenceId
+                    + "' has half a surrogate pair, and would be stored as another");
+        }
         BufferWriter out = new BufferWriter(snapshot.bytes() + 64);
         snapshot.payload().writeTo(out);
         long number = snapshot.sequenceNumber();

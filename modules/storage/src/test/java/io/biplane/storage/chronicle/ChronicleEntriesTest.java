@@ -80,4 +80,40 @@ class ChronicleEntriesTest {
             assertThat(entries.put(KEY, VALUE)).isTrue();
         }
     }
+
+    @Test
+    void when_theLogOfAClosedMapIsDamaged_then_itIsMadeAnewFromTheMap() throws IOException {
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            entries.put(KEY, VALUE);
+        }
+        Path log = directory.resolve("s.log.1");
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[new String(bytes, ISO_8859_1).indexOf("the-value")] ^= 2;
+        Files.write(log, bytes);
+
+        ChronicleEntries.inFile(directory, "s", SMALL).abandon();
+
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            assertThat(entries.wasRecovered()).isTrue();
+            assertThat(entries.get(KEY)).contains(VALUE);
+        }
+    }
+
+    @Test
+    void when_theLogHoldsMoreThanItsMapTakes_then_theMapIsMadeLarger() throws IOException {
+        ChronicleEntries large =
+                ChronicleEntries.inFile(directory, "s", new ChronicleSizing(8_000, 16, 16, 1));
+        for (int i = 0; i < 5_000; i++) {
+            assertThat(large.put(("\0key-" + i).getBytes(ISO_8859_1), VALUE)).isTrue();
+        }
+        large.abandon();
+        Files.delete(directory.resolve("s.state"));
+        Files.copy(directory.resolve("s.log.1"), directory.resolve("s.log.1.bak"));
+
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            List<byte[]> keys = new ArrayList<>();
+            entries.forEach((key, unusedBytes) -> keys.add(key));
+            assertThat(keys).hasSize(5_000);
+        }
+    }
 }

@@ -40,4 +40,19 @@ class FullJournalTest {
             assertThat(store.highestSequenceNumber("p")).isEqualTo(highest + 1);
         }
     }
+
+    /** Its bytes would be those of {@code user-?}. */
+    @Test
+    void when_anIdEndsAmidACharacter_then_itIsRefused(@TempDir Path directory) {
+        EventBatch batch = new EventBatch(
+                List.of(new StoredEvent(1, "", "", new SerializedPayload(1, "", new byte[0]))));
+        try (LogStore store = new ChronicleLogStore(
+                ChronicleEntries.inFile(directory, "j", new ChronicleSizing(1_000, 24, 512, 1)),
+                Runnable::run)) {
+            store.append("user-😀", batch);
+
+            assertThatThrownBy(() -> store.append("user-😀".substring(0, 6), batch))
+                    .hasMessageContaining("half a surrogate pair");
+        }
+    }
 }
