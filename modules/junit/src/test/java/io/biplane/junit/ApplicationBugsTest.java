@@ -129,6 +129,16 @@ class ApplicationBugsTest {
         }
     }
 
+    /** As a pool does between two users. */
+    static class Discards extends PaysByKey {
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return number % 2 == 0
+                    ? super.next(client, number, random)
+                    : ClientOperation.write("reset", "DISCARD ALL", List.of(), "");
+        }
+    }
+
     private abstract static class Sees implements HistoryChecker {
         @Override
         public Finding check(List<HistoryEvent> history) {
@@ -187,6 +197,29 @@ class ApplicationBugsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Clients(value = PaysBlindly.class, checkers = RightValues.class, count = 2, rate = "")
+        void retryThroughAnOutage(SimClock clock, Chaos chaos, History history) {
+            clock.run("100ms");
+            chaos.inject("kill: n1, for: 1s");
+            clock.run("100ms");
+            List<Object> open = history.events().stream()
+                    .filter(event -> event.type() == Type.INFO)
+                    .map(HistoryEvent::value)
+                    .toList();
+            assertThat(open).isNotEmpty();
+            clock.await(() -> history.events().stream()
+                            .anyMatch(event ->
+                                    event.type() == Type.OK && open.contains(event.value())))
+                    .within("30s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Clients(value = Discards.class, checkers = NoError.class, count = 1)
+        void discarded(SimClock clock) {
+            clock.run("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
         @Clients(value = Thinks.class, checkers = NoError.class, rate = "")
         void cutOff(SimClock clock, Chaos chaos) {
             loseConnections("thinks", clock, chaos);
@@ -223,6 +256,7 @@ class ApplicationBugsTest {
     @CsvSource({
         "race,       add gives 23505",
         "blindRetry, twice gives",
+        "retryThroughAnOutage, twice gives",
         "cutOff,     look gives 08006",
         "aborted,    is refused: 25P02"
     })
@@ -233,6 +267,11 @@ class ApplicationBugsTest {
     @Test
     void a_retry_with_a_key_pays_once() {
         assertThat(messages("retryByKey", "0")).isEmpty();
+    }
+
+    @Test
+    void a_client_prepares_again_what_its_application_has_discarded() {
+        assertThat(messages("discarded", "0")).isEmpty();
     }
 
     /** Without its first operation a client has the wrong name whatever happens. */

@@ -116,6 +116,18 @@ class StoriesOfActorsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void stopped() {
+            ActorRef<ActorRef<String>> bank = host("bank")
+                    .boot(services -> Behaviors.<ActorRef<String>>receiveMessage(customer -> {
+                        customer.tell("receipt");
+                        return Behaviors.same();
+                    }));
+            start("shop", context -> bank.tell(context.spawnAnonymous(Behaviors.stopped())));
+            clock.run("1s");
+            fail("no receipt");
+        }
+
+        @BiplaneTest(seeds = 1)
         void cutOff() {
             pay(bank -> simulation.network().isolate("bank"));
         }
@@ -175,6 +187,7 @@ class StoriesOfActorsTest {
                 "killed             | lost on the way to bank, whose process has ended: payment",
                 "cutOff             | lost on the way to bank, with its connection: payment",
                 "damaged            | lost on the way to bank, by damage: payment",
+                "stopped            | lost on the way to shop, whose actor has stopped: receipt",
                 "jump               | clock jumps, in ns: 7",
                 "signals            | hears of the end of /user/worker",
                 "signals            | receive timeout",

@@ -19,6 +19,7 @@ public abstract class Packet extends SimEvent {
     /** Our choice: a few latencies within a region, and a common wait of a thread for its core. */
     private static final long OVERTAKES_NANOS = 1_000_000;
 
+    private static final String PROCESS_OVER = "whose process has ended";
     static final String CONNECTION_OVER = "with its connection";
 
     final Network network;
@@ -58,6 +59,9 @@ public abstract class Packet extends SimEvent {
 
     /** Tells listeners that it never reaches whom it is for; no part of the run. */
     final void lost(String why) {
+        if (from == null) {
+            return; // a machine's own refusal
+        }
         network.loop()
                 .trace()
                 .aside(
@@ -203,7 +207,7 @@ public abstract class Packet extends SimEvent {
                 return;
             }
             if (!target.isAlive()) {
-                lost("whose process has ended");
+                lost(PROCESS_OVER);
                 if (to.processOrNull() == null) {
                     network.refuse(this);
                 } else {
@@ -214,6 +218,9 @@ public abstract class Packet extends SimEvent {
             } else if (reply.isEmpty() || reply.get().arrives()) {
                 network.arrived(this);
                 network.connections().resetIfEnded(from, target, receiver);
+                if (Link.hasEnded(receiver)) {
+                    lost("whose actor has stopped");
+                }
                 target.receive(receiver, message, sender);
             }
         }
@@ -257,10 +264,11 @@ public abstract class Packet extends SimEvent {
 
         @Override
         public void fire() {
-            if (to.isPowered()
-                    && asker.isAlive()
-                    && network.connections().reach(from, asker)
-                    && reply.arrives()) {
+            if (!to.isPowered() || !asker.isAlive()) {
+                lost(PROCESS_OVER);
+            } else if (!network.connections().reach(from, asker)) {
+                lost(CONNECTION_OVER);
+            } else if (reply.arrives()) {
                 network.arrived(this);
                 asker.loop().ready(asker, () -> arrive.accept(outcome));
             }

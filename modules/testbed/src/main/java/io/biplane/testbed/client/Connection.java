@@ -19,6 +19,7 @@ import io.biplane.testbed.workload.Step;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,6 +38,9 @@ final class Connection {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ActorContext<SqlClient.Command> context;
+    /** Command tags behind which a session has no prepared statement. Source: pgjdbc. */
+    private static final List<String> FORGETTING = List.of("DISCARD ALL", "DEALLOCATE ALL");
+
     private final TimerScheduler<SqlClient.Command> timers;
     private final HostServices services;
     private final ClientConfig config;
@@ -323,8 +327,10 @@ final class Connection {
      * The last statement was answered. If that was said of its preparation, the session has not got
      * it, and what it still says of running it is skipped.
      */
-    void answered(long requestId) {
-        if (requestId < state.lastRequestId) {
+    void answered(long requestId, StatementResult result) {
+        if (FORGETTING.contains(result.commandTag())) {
+            preparedBySql.clear();
+        } else if (requestId < state.lastRequestId) {
             String newest = "s" + preparedBySql.size();
             preparedBySql.values().remove(newest);
             state.lastRequestId++;

@@ -4,6 +4,8 @@ import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.Optional;
 
 /**
@@ -62,13 +64,25 @@ public record Pending(
                 : brokenOff(neverBegan) == Samples.Outcome.FAILED;
     }
 
-    /** What its application does next about how it has ended, if anything. */
-    Optional<Pending> followUp(OperationRecorder.Ending ending, long nowNanos) {
+    /**
+     * What its application does next, if anything.
+     *
+     * @param error with its SQLSTATE first; empty for none
+     */
+    Optional<Pending> followUp(String error, long nowNanos) {
         return operation
                 .handler()
-                .filter(any -> ending.outcome() != Samples.Outcome.OK)
-                .flatMap(handler -> handler.after(ending.error().split(" ", 2)[0]))
+                .filter(any -> !error.isEmpty())
+                .flatMap(handler -> handler.after(error.split(" ", 2)[0]))
                 .map(next -> due(next, nowNanos));
+    }
+
+    /** Of some, in the order they are due but for a follow-up at their head. */
+    static Pending oldest(Deque<Pending> backlog) {
+        Iterator<Pending> all = backlog.iterator();
+        Pending head = all.next();
+        Pending second = all.hasNext() ? all.next() : head;
+        return second.dueAtNanos < head.dueAtNanos ? second : head;
     }
 
     /** Whether its client runs it again when it is told to. */

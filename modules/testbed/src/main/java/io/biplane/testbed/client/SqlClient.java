@@ -268,7 +268,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private void watchOldest() {
         long next = Math.min(
                 running.map(config::patienceEndsAt).orElse(Long.MAX_VALUE),
-                backlog.isEmpty() ? Long.MAX_VALUE : config.runsOutAt(backlog.peek()));
+                backlog.isEmpty() ? Long.MAX_VALUE : config.runsOutAt(Pending.oldest(backlog)));
         if (next < Long.MAX_VALUE) {
             Duration delay = Duration.ofNanos(Math.max(0, next - sinceZero()));
             timers.startSingleTimer(TimedOut.INSTANCE, TimedOut.INSTANCE, delay);
@@ -287,7 +287,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (event instanceof SessionProtocol.Reply reply) {
             if (running.isPresent()
                     && connection.isAnswerToLast(reply.requestId(), reply.result())) {
-                connection.answered(reply.requestId());
+                connection.answered(reply.requestId(), reply.result());
                 onReply(reply.result());
             }
         } else if (event instanceof SessionProtocol.Closed closed) {
@@ -365,12 +365,16 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             connection.close();
             return;
         }
-        Optional<Pending> next = pending.followUp(ending, sinceZero());
+        goOnBehind(pending, ending.error());
+        sendNext();
+    }
+
+    private void goOnBehind(Pending last, String error) {
+        Optional<Pending> next = last.followUp(error, sinceZero());
         next.ifPresent(backlog::addFirst);
         if (next.isEmpty() && config.isClosedLoop()) {
-            scheduleBehind(pending);
+            scheduleBehind(last);
         }
-        sendNext();
     }
 
     private Behavior<Command> onPeerLost(PeerLost peer) {
@@ -409,9 +413,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             over(pending, Ending.without(pending, Samples.Outcome.FAILED, why));
         } else {
             recorder.refused(config, sinceZero(), pending);
-            if (config.isClosedLoop()) {
-                scheduleBehind(pending);
-            }
+            goOnBehind(pending, why);
         }
     }
 
@@ -426,12 +428,13 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (running.filter(sent -> sinceZero() >= config.patienceEndsAt(sent)).isPresent()) {
             onConnectionGone(false, "57014");
         }
-        while (!backlog.isEmpty() && isTooOld(backlog.peek())) {
-            Pending oldest = backlog.remove();
+        while (!backlog.isEmpty() && isTooOld(Pending.oldest(backlog))) {
+            Pending oldest = Pending.oldest(backlog);
+            // An application hears only of what its client was at.
+            boolean wasNext = running.isEmpty() && oldest.equals(backlog.peek());
+            backlog.remove(oldest);
             giveUp(oldest, why);
-            if (config.isClosedLoop()) {
-                scheduleBehind(oldest);
-            }
+            goOnBehind(oldest, wasNext ? "57014" : "");
         }
         sendNext();
         watchOldest();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What a client is to run, and what it means to a checker.
@@ -53,8 +54,10 @@ public record ClientOperation(
         /**
          * The operation that its client runs next, before all that are due; it must draw nothing.
          *
-         * @param sqlState of the error: also {@code 08006} for a lost connection and {@code 57014}
-         *     for one that was given up, of which nobody may know what they have done
+         * @param sqlState of the error. Of a session that has ended it is {@code 08006},
+         *     {@code 57P01} by a drain, or {@code 57014} if the client has given it up; nobody may
+         *     know then what the operation has done. Of a connection that is refused it is that
+         *     refusal's, such as {@code 08001}
          */
         Optional<ClientOperation> after(String sqlState);
     }
@@ -112,10 +115,10 @@ public record ClientOperation(
      *
      * @param sqlState such as 23505
      * @param value what the history has of the operation then
-     * @throws IllegalArgumentException for a lost connection, or 40003: they are no refusals
+     * @throws IllegalArgumentException for the end of a session, or 40003: they are no refusals
      */
     public ClientOperation unless(String sqlState, Object value) {
-        if (sqlState.startsWith("08") || sqlState.equals("40003")) {
+        if (Stream.of("08", "57P", "25P03", "40003").anyMatch(sqlState::startsWith)) {
             throw new IllegalArgumentException(
                     sqlState + " is no answer, as '" + f + "' may have taken effect; take onError");
         }
@@ -125,9 +128,9 @@ public record ClientOperation(
     }
 
     /**
-     * The same, behind which its client goes on as the application would when it was sent and has
-     * not succeeded: it tries once more, looks what has become of it, or rolls back. That is an
-     * operation of its own in the history, with a timeout of its own.
+     * The same, behind which its client goes on as the application would when it has not succeeded:
+     * it tries once more, looks what has become of it, or rolls back. That is an operation of its
+     * own in the history, with a timeout of its own.
      */
     public ClientOperation onError(ErrorHandler next) {
         return new ClientOperation(f, writes, invoked, unit, first, refusals, Optional.of(next));

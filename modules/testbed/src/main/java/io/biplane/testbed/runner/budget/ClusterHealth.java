@@ -5,6 +5,7 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -155,7 +156,7 @@ public final class ClusterHealth {
                         "load " + load.name() + " had " + served.errors
                                 + (served.errors == 1 ? " error" : " errors") + since));
             } else if (served.answers == 0
-                    && (isDue(load.arrivals(), fromNanos, quiet.untilNanos())
+                    && (isDue(load, fromNanos, quiet.untilNanos())
                             || !load.arrivals().only().isEmpty() && served.isLongAwaited())) {
                 amiss.add(new Lack(
                         "a load had no answer", "load " + load.name() + " had no answer" + since));
@@ -221,13 +222,16 @@ public final class ClusterHealth {
     }
 
     /** Whether something of a load is certainly due between two instants. */
-    private static boolean isDue(Arrivals arrivals, long fromNanos, long untilNanos) {
+    private static boolean isDue(LoadSpec load, long fromNanos, long untilNanos) {
+        Arrivals arrivals = load.arrivals();
+        // Those of a user's are due anywhere in their client's period.
+        int apart = load.workload() instanceof WorkloadSpec.Own ? load.clients() : 1;
         double seconds = (Math.min(untilNanos, arrivals.untilNanos())
                         - Math.max(fromNanos, arrivals.fromNanos() + arrivals.rampNanos()))
                 / NANOS_PER_SECOND;
         return arrivals.only().isEmpty()
                 && seconds > 0
                 && (arrivals.model() == Arrivals.Model.CLOSED
-                        || seconds * arrivals.ratePerSecond() > 2);
+                        || seconds * arrivals.ratePerSecond() > 2 * apart);
     }
 }
