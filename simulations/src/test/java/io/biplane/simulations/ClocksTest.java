@@ -11,7 +11,8 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 
 /** Clocks within what is allowed, and beyond. */
 class ClocksTest {
@@ -28,10 +29,10 @@ class ClocksTest {
         assertThat(load.slowest()).isLessThan(Duration.ofSeconds(2));
     }
 
-    /** By the first node's clock, which counts microseconds. */
+    /** By the first node's clock. */
     private static Duration aheadOfTheRun(Sql sql, SimClock clock) {
-        long micros = (Long) sql.query("SELECT now()").get(0).get(0);
-        return Duration.of(micros, ChronoUnit.MICROS).minus(clock.now());
+        OffsetDateTime now = (OffsetDateTime) sql.query("SELECT now()").get(0).get(0);
+        return Duration.between(Instant.EPOCH, now.toInstant()).minus(clock.now());
     }
 
     /** Of three nodes a good one may end too: it agrees with no more than half of its peers. */
