@@ -36,6 +36,9 @@ final class StoreFiles {
 
     /** Of the entries, in bytes of keys and values. */
     private long liveBytes;
+    /** Then the map is the only copy, and stays trusted until the log is made anew. */
+    private boolean isLogDamaged;
+
     /** Set by {@link #begin}. */
     private EntryLog log;
 
@@ -70,13 +73,21 @@ final class StoreFiles {
         if (!Files.exists(map) || Files.size(map) == 0) {
             found = new FileState(found.sizing(), 0, false);
         }
-        new FileState(found.sizing(), 0, false).write(state);
         StoreFiles files = new StoreFiles(
                 directory, name, calls, lock, found, before.isPresent() && !found.clean());
+        files.isLogDamaged = found.clean() && EntryLog.isDamaged(calls, directory, name);
+        if (!files.isLogDamaged) {
+            files.distrustMap();
+        }
         if (!found.clean()) {
             Files.deleteIfExists(map);
         }
         return files;
+    }
+
+    private void distrustMap() {
+        new FileState(found.sizing(), 0, false)
+                .write(new ForcedFile(calls, directory.resolve(name + ".state")));
     }
 
     /** The same files with the map deleted, which was found damaged. */
@@ -90,6 +101,7 @@ final class StoreFiles {
     }
 
     private StoreFiles forNewMap(ChronicleSizing sizing) throws IOException {
+        distrustMap();
         Files.delete(map());
         return new StoreFiles(directory, name, calls, lock, new FileState(sizing, 0, false), true);
     }
@@ -130,9 +142,15 @@ final class StoreFiles {
             throws IOException {
         if (found.clean()) {
             liveBytes = found.liveBytes();
+            if (isLogDamaged && calls.usableBytes(directory) < 2 * liveBytes + SPARE_BYTES) {
+                throw new IOException(
+                        "the log of " + map() + " is damaged, and is made anew once the disk has "
+                                + (2 * liveBytes + SPARE_BYTES) + " bytes free");
+            }
             log = EntryLog.append(calls, directory, name);
-            if (log.isDamaged()) {
+            if (isLogDamaged) {
                 log.rewrite(keys.get(), entries);
+                distrustMap();
             }
         } else {
             log = EntryLog.replay(calls, directory, name, replay);

@@ -94,7 +94,7 @@ public final class EntryLog implements AutoCloseable {
             FileCalls calls, Path directory, String name, Replay replay, int segmentBytes)
             throws IOException {
         EntryLog log = new EntryLog(calls, directory, name, segmentBytes);
-        List<Long> numbers = log.numbers();
+        List<Long> numbers = log.numbersWithoutGap();
         long next = numbers.isEmpty() ? 1 : numbers.get(numbers.size() - 1) + 1;
         for (long number : numbers) {
             // Only the last may end torn: the others were sealed before the next was begun.
@@ -128,7 +128,17 @@ public final class EntryLog implements AutoCloseable {
         return directory.resolve(prefix + number);
     }
 
-    /** Numbers of the files there are; one after the other. */
+    private List<Long> numbersWithoutGap() throws IOException {
+        List<Long> numbers = numbers();
+        if (!numbers.isEmpty()
+                && numbers.get(numbers.size() - 1) - numbers.get(0) != numbers.size() - 1) {
+            throw new DamagedStoreException(
+                    prefix + "*", "of the files only " + numbers + " are there");
+        }
+        return numbers;
+    }
+
+    /** Numbers of the files there are, in order. */
     private List<Long> numbers() throws IOException {
         List<Long> numbers;
         try (var files = Files.list(directory)) {
@@ -137,11 +147,6 @@ public final class EntryLog implements AutoCloseable {
                     .map(file -> Long.parseLong(file.substring(prefix.length())))
                     .sorted()
                     .toList();
-        }
-        if (!numbers.isEmpty()
-                && numbers.get(numbers.size() - 1) - numbers.get(0) != numbers.size() - 1) {
-            throw new DamagedStoreException(
-                    prefix + "*", "of the files only " + numbers + " are there");
         }
         return numbers;
     }
@@ -239,12 +244,14 @@ public final class EntryLog implements AutoCloseable {
     }
 
     /**
-     * Reads the files before the last; else their damage would stop all changes when they are
-     * cleaned.
+     * Reads a log that was {@link #seal() sealed}, and changes nothing. Its damage would stop all
+     * changes when it is cleaned.
      */
-    public boolean isDamaged() {
+    public static boolean isDamaged(FileCalls calls, Path directory, String name)
+            throws IOException {
+        EntryLog log = new EntryLog(calls, directory, name, SEGMENT_BYTES);
         try {
-            full.keySet().forEach(number -> readFrames(number, body -> {}));
+            log.numbersWithoutGap().forEach(number -> log.readFrames(number, body -> {}));
             return false;
         } catch (DamagedStoreException damaged) {
             return true;

@@ -1,6 +1,7 @@
 package io.biplane.storage.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -114,6 +115,27 @@ class ChronicleEntriesTest {
             List<byte[]> keys = new ArrayList<>();
             entries.forEach((key, unusedBytes) -> keys.add(key));
             assertThat(keys).hasSize(5_000);
+        }
+    }
+
+    @Test
+    void when_aFileOfTheLogIsGone_andThereIsNoRoomAtFirst_then_theMapIsKeptUntilThereIs()
+            throws IOException {
+        for (int life = 0; life < 3; life++) {
+            try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+                entries.put(new byte[] {0, (byte) life}, VALUE);
+            }
+        }
+        Files.delete(directory.resolve("s.log.2"));
+        RecordedCalls calls = RecordedCalls.from(directory);
+        calls.leave(1 << 20);
+        assertThatThrownBy(() -> ChronicleEntries.inFile(directory, "s", SMALL, "", calls))
+                .hasStackTraceContaining("is made anew once the disk has");
+
+        ChronicleEntries.inFile(directory, "s", SMALL).abandon();
+
+        try (ChronicleEntries entries = ChronicleEntries.inFile(directory, "s", SMALL)) {
+            assertThat(entries.get(new byte[] {0, 1})).contains(VALUE);
         }
     }
 }
