@@ -73,7 +73,9 @@ final class MachineReasons {
         List<Cause> chain = new ArrayList<>(List.of(new Cause(
                 usual, from, (isBusy ? waited(usual) : "requests took long on ") + host)));
         why.or(() -> other.map(lost -> lostBetween(lost, host)))
+                // A login may be refused, whatever else is done to its node meanwhile.
                 .or(() -> troubles.step(asking, host, usual == Kind.NETWORK, from, until)
+                        .filter(any -> usual != Kind.SESSION)
                         .map(List::of))
                 .ifPresent(chain::addAll);
         return chain;

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -25,6 +26,8 @@ import java.util.function.BiPredicate;
  * liveness did about it.
  */
 public final class RunFacts {
+    private static final String STOPPED = "ran no SQL server of ";
+
     private final List<Trouble> past = new ArrayList<>();
     /** By machine; asked at each stage of each path that is read. */
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
@@ -68,7 +71,7 @@ public final class RunFacts {
         } else if (change instanceof SqlServerChange.TenantCrashed crashed) {
             miss(atNanos, host, crashed.name(), Kind.PROCESS_DOWN, "lost its SQL server of ");
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
-            miss(atNanos, host, stopped.name(), Kind.SERVICE, "ran no SQL server of ");
+            miss(atNanos, host, stopped.name(), Kind.SERVICE, STOPPED);
         } else if (change instanceof SqlServerChange.TenantStarted started) {
             end(atNanos, host + " server " + started.name() + " ");
         } else if (change instanceof KvServerChange.LeaseTransferred lease) {
@@ -128,11 +131,28 @@ public final class RunFacts {
             }
             case "disk.wipe" ->
                 wipes.computeIfAbsent(host, first -> new TreeSet<>()).add(atNanos);
-            case "host.boot" -> end(atNanos, host + " process");
+            case "host.boot" -> boot(atNanos, host);
             case "host.pause" -> begin(atNanos, host, "pause", Kind.PAUSE, "stood still");
             case "host.resume" -> end(atNanos, host + " pause");
             default -> {
                 // Disks and processors have lanes, and what the network loses is told by itself.
+            }
+        }
+    }
+
+    /**
+     * A new process starts no server of a service that is stopped, and says nothing of it. That is
+     * so if two others lack it; one may be drained.
+     */
+    private void boot(long atNanos, String host) {
+        end(atNanos, host + " process");
+        Set<String> lacked = new TreeSet<>();
+        for (Trouble other : List.copyOf(open.values())) {
+            if (other.kind() == Kind.SERVICE
+                    && SimClusters.nameIn(other.host()).equals(SimClusters.nameIn(host))
+                    && !lacked.add(other.server())) {
+                String name = other.text().substring(STOPPED.length());
+                miss(other.fromNanos(), host, name, Kind.SERVICE, STOPPED);
             }
         }
     }

@@ -47,7 +47,10 @@ final class AdminVerbs {
     /** From then on a node that is not live leaves without the end of its drain. Our choice. */
     private static final long DRAIN_NANOS = 30_000_000_000L;
 
-    /** A server that drains refuses in no time, and may be the only one. Our choice. */
+    /**
+     * A server that drains refuses in no time, and may be the only one; so may a timeout. Our
+     * choice.
+     */
     private static final long TURNED_AWAY_NANOS = 1_000_000_000L;
 
     private static final String NOT_REFUSED = "was not refused";
@@ -295,7 +298,8 @@ final class AdminVerbs {
                     firing.progress()
                             .note("step " + firing.step().id() + ": " + lost.message()
                                     + "; it is sent again");
-                    if (isTurnedAway(lost, virtualCluster, firing)) {
+                    if (isTurnedAway(lost, virtualCluster, firing)
+                            || lost.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
                         world.simulation().after(TURNED_AWAY_NANOS, again);
                     } else {
                         again.run();
