@@ -134,14 +134,14 @@ final class Trial {
      * @param folder where a full report is wanted; it exists
      */
     Run run(long seed, Part part, Optional<Path> folder) {
-        return SeedThread.call(plan.test() + ": seed " + seed, () -> runHere(seed, part, folder));
+        return QuietLogs.during(() ->
+                SeedThread.call(plan.test() + ": seed " + seed, () -> runHere(seed, part, folder)));
     }
 
     private Run runHere(long seed, Part part, Optional<Path> folder) {
         return plan.test().isWithoutClusters()
                 ? new Run(
-                        QuietLogs.ofActors(
-                                () -> new ActorTrial(plan.test(), body, claims, seed).run(folder)),
+                        new ActorTrial(plan.test(), body, claims, seed).run(folder),
                         Course.NONE,
                         Set.of())
                 : QuietLogs.ofClusters(() -> runClusters(seed, part, folder));

@@ -14,15 +14,13 @@ public final class QuietLogs {
 
     private QuietLogs() {}
 
-    /** Does a run of a test's own actors on this thread. */
-    public static <T> T ofActors(Supplier<T> run) {
+    /** Has a run done, on whichever thread: one that hangs there holds no level. */
+    public static <T> T during(Supplier<T> run) {
         return NodeLogs.isLogback() ? WarningsOnly.during(run) : run.get();
     }
 
     /** Does a run of clusters on this thread. */
     public static <T> T ofClusters(Supplier<T> run) {
-        return NodeLogs.isLogback()
-                ? WarningsOnly.during(() -> NodesOffConsole.during(run))
-                : run.get();
+        return NodeLogs.isLogback() ? NodesOffConsole.during(run) : run.get();
     }
 }
