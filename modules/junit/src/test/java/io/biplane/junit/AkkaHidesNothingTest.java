@@ -43,12 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -481,15 +479,7 @@ class AkkaHidesNothingTest {
     }
 
     private List<String> messages(String name) {
-        return Launched.run(
-                        DiscoverySelectors.selectMethod(
-                                Cases.class,
-                                Arrays.stream(Cases.class.getDeclaredMethods())
-                                        .filter(method -> method.getName().equals(name))
-                                        .findFirst()
-                                        .orElseThrow()),
-                        folder)
-                .messages();
+        return Launched.run(Launched.method(Cases.class, name), folder).messages();
     }
 
     @ParameterizedTest

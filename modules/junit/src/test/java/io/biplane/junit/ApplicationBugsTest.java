@@ -19,11 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -239,16 +237,7 @@ class ApplicationBugsTest {
     }
 
     private List<String> messages(String name, String shrink) {
-        return Launched.run(
-                        DiscoverySelectors.selectMethod(
-                                Cases.class,
-                                Arrays.stream(Cases.class.getDeclaredMethods())
-                                        .filter(method -> method.getName().equals(name))
-                                        .findFirst()
-                                        .orElseThrow()),
-                        folder,
-                        "biplane.shrink",
-                        shrink)
+        return Launched.run(Launched.method(Cases.class, name), folder, "biplane.shrink", shrink)
                 .messages();
     }
 

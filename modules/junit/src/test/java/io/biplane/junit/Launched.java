@@ -12,6 +12,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Test classes run by JUnit itself, in a folder of their own. */
@@ -32,6 +33,16 @@ final class Launched implements TestExecutionListener {
      */
     static Launched run(Class<?> tests, Path folder, String... settings) {
         return run(DiscoverySelectors.selectClass(tests), folder, settings);
+    }
+
+    /** The test of a class that has that name, whatever its parameters. */
+    static DiscoverySelector method(Class<?> tests, String name) {
+        return DiscoverySelectors.selectMethod(
+                tests,
+                Arrays.stream(tests.getDeclaredMethods())
+                        .filter(method -> method.getName().equals(name))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     /** Runs what is selected, such as one node of an earlier run. */

@@ -8,7 +8,6 @@ import akka.dispatch.MessageQueue;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.loop.LoopProcess;
-import io.biplane.kernel.trace.Trace;
 
 import java.util.concurrent.BlockingQueue;
 
@@ -17,11 +16,8 @@ import java.util.concurrent.BlockingQueue;
  * the trace sees as it does those of a {@link SimMessageQueue}. It is not told what waits here,
  * which need not come out in that order, or at all.
  */
-final class TracedQueue implements MessageQueue, Trace.Mailboxed {
+final class TracedQueue extends ActorQueue {
     private final MessageQueue chosen;
-    private final LoopProcess process;
-    private final String path;
-    private final long actorHash;
 
     /** A deque stays as it is: the stash of a classic actor checks its class. */
     static MessageQueue of(MessageQueue chosen, LoopProcess process, String path) {
@@ -31,10 +27,8 @@ final class TracedQueue implements MessageQueue, Trace.Mailboxed {
     }
 
     private TracedQueue(MessageQueue chosen, LoopProcess process, String path) {
+        super(process, path);
         this.chosen = chosen;
-        this.process = process;
-        this.path = path;
-        this.actorHash = SimMessageQueue.actorHash(process, path);
     }
 
     @Override
@@ -43,22 +37,17 @@ final class TracedQueue implements MessageQueue, Trace.Mailboxed {
                 && queue.remainingCapacity() == 0
                 && chosen instanceof BoundedMessageQueueSemantics bounded
                 && bounded.pushTimeOut().length() != 0) {
-            throw new InvariantViolation("the mailbox of " + path + " is full, and would block the"
-                    + " one thread that could empty it; take akka.dispatch.NonBlockingBoundedMailbox,"
-                    + " or a mailbox-push-timeout-time of 0");
+            throw new InvariantViolation(
+                    "the mailbox of " + actorPath() + " is full, and would block the"
+                            + " one thread that could empty it; take akka.dispatch.NonBlockingBoundedMailbox,"
+                            + " or a mailbox-push-timeout-time of 0");
         }
         chosen.enqueue(receiver, envelope);
     }
 
     @Override
     public Envelope dequeue() {
-        Envelope envelope = chosen.dequeue();
-        if (envelope != null) {
-            process.loop()
-                    .trace()
-                    .delivered(process.loop().nowNanos(), actorHash, this, envelope.message());
-        }
-        return envelope;
+        return delivered(chosen.dequeue());
     }
 
     @Override
@@ -74,15 +63,5 @@ final class TracedQueue implements MessageQueue, Trace.Mailboxed {
     @Override
     public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
         chosen.cleanUp(owner, deadLetters);
-    }
-
-    @Override
-    public String hostName() {
-        return process.hostName();
-    }
-
-    @Override
-    public String actorPath() {
-        return path;
     }
 }
