@@ -84,13 +84,7 @@ class KilledTest {
     /** Kills it so long after it has told a seed; the result is the last that it told. */
     private static long killAfter(Path folder, long seed, long nanos)
             throws IOException, InterruptedException {
-        Process victim = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Victim.class.getName(),
-                        folder.toString())
+        Process victim = Launched.process(Victim.class, folder.toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader told = new BufferedReader(

@@ -35,6 +35,18 @@ final class Launched implements TestExecutionListener {
         return run(DiscoverySelectors.selectClass(tests), folder, settings);
     }
 
+    /** A JVM of its own with this one's class path, not started yet. */
+    static ProcessBuilder process(Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
     /** The test of a class that has that name, whatever its parameters. */
     static DiscoverySelector method(Class<?> tests, String name) {
         return DiscoverySelectors.selectMethod(

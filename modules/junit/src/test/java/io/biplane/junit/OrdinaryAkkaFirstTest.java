@@ -62,14 +62,7 @@ class OrdinaryAkkaFirstTest {
     @CsvSource({"test, '3 lines: []'", "before, call Simulation.prepare() before that"})
     void replies_take_the_simulated_network_or_the_test_is_refused(String when, String told)
             throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Ordinary.class.getName(),
-                        folder.toString(),
-                        when)
+        Process process = Launched.process(Ordinary.class, folder.toString(), when)
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -37,10 +37,10 @@ final class Connection {
      */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    private final ActorContext<SqlClient.Command> context;
-    /** Command tags behind which a session has no prepared statement. Source: pgjdbc. */
+    /** Command tags behind which a session has no prepared statement. */
     private static final List<String> FORGETTING = List.of("DISCARD ALL", "DEALLOCATE ALL");
 
+    private final ActorContext<SqlClient.Command> context;
     private final TimerScheduler<SqlClient.Command> timers;
     private final HostServices services;
     private final ClientConfig config;
