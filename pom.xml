@@ -31,6 +31,7 @@
     <module>modules/scenario</module>
     <module>modules/testbed</module>
     <module>modules/report</module>
+    <module>modules/acceptance</module>
     <module>modules/junit</module>
     <module>modules/gateway</module>
     <module>modules/clustered</module>

@@ -11,11 +11,6 @@
   <name>Biplane :: report</name>
   <description>Console, pictures and pages of a run</description>
 
-  <properties>
-    <!-- All delivered scenarios, one after the other: long enough for both compilers (docs/decisions/0106). -->
-    <tests.compilers>${tests.compilers.both}</tests.compilers>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

@@ -11,11 +11,6 @@
   <name>Biplane :: testbed</name>
   <description>Simulated clusters, clients, workloads, faults, measures, verdicts and results</description>
 
-  <properties>
-    <!-- The golden runs last long enough for the second compiler to earn its time (docs/decisions/0394). -->
-    <tests.compilers>${tests.compilers.both}</tests.compilers>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-node</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-checker</artifactId></dependency>

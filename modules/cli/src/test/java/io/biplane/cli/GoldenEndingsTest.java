@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * that they have in their last line.
  */
 class GoldenEndingsTest {
-    private static final Path RUNS = Path.of("../testbed/src/test/resources/golden/run/ending");
+    private static final Path RUNS = Path.of("../acceptance/src/test/resources/golden/run/ending");
 
     @TempDir
     private Path folder;

@@ -144,7 +144,7 @@ class ArchiveTest {
             throws Exception {
         String expected = name + ".yaml seed 1 variant " + variant + " PASSED digest ";
         String digest = Files.readAllLines(
-                        Path.of("../report/src/test/resources/delivered/digests.txt"),
+                        Path.of("../acceptance/src/test/resources/delivered/digests.txt"),
                         StandardCharsets.UTF_8)
                 .stream()
                 .filter(line -> line.startsWith(expected))

@@ -1,4 +1,4 @@
-package io.biplane.testbed.golden;
+package io.biplane.acceptance.golden;
 
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;

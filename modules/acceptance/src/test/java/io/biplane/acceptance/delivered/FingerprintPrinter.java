@@ -1,4 +1,4 @@
-package io.biplane.report.delivered;
+package io.biplane.acceptance.delivered;
 
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.fingerprint.RunFingerprint;

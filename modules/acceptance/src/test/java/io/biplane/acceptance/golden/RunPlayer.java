@@ -1,7 +1,6 @@
-package io.biplane.testbed.golden;
+package io.biplane.acceptance.golden;
 
 import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.Plant;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -32,9 +31,9 @@ final class RunPlayer {
         StepLog log = new StepLog(shown, file.head().contains("explain"), file.scenarioText());
         List<Plant> plants = file.directives("plant").stream().map(Plant::parse).toList();
         try {
-            RunVerdict verdict = plants.isEmpty()
-                    ? new BiplaneEngine(true).run(request, log).verdict()
-                    : Plant.run(request, log, plants);
+            RunVerdict verdict = new BiplaneEngine(true)
+                    .run(request, Plant.planting(plants, log))
+                    .verdict();
             log.end(ending(verdict));
         } catch (RunCrashed crash) {
             log.end((crash.kind() == CheckResult.Kind.CRASH

@@ -1,4 +1,4 @@
-package io.biplane.testbed.runner;
+package io.biplane.acceptance.golden;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -18,10 +18,7 @@ import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.driven.Driver;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -46,22 +43,17 @@ import java.util.TreeMap;
  * @param atNanos since zero, in whole tenths of a second
  * @param what one of the above
  */
-public record Plant(long atNanos, String what) {
+record Plant(long atNanos, String what) {
     /** Reads {@code 2s lose_syncs}. */
-    public static Plant parse(String text) {
+    static Plant parse(String text) {
         String[] words = text.split(" ");
         long seconds = Long.parseLong(words[0].substring(0, words[0].length() - 1));
         return new Plant(seconds * 1_000_000_000L, words[1]);
     }
 
-    /** Runs the only variant of a request, with plants. */
-    public static RunVerdict run(RunRequest request, RunObserver observer, List<Plant> plants) {
-        Scenario scenario = request.header().first();
-        Planter planter = new Planter(observer, plants);
-        try (VariantRun run = new VariantRun(
-                request, new World.Plan(scenario, true), request.folder(), planter)) {
-            return run.run(Driver.TO_HORIZON).verdict();
-        }
+    /** An observer that plants these on the way. */
+    static RunObserver planting(List<Plant> plants, RunObserver observer) {
+        return plants.isEmpty() ? observer : new Planter(observer, plants);
     }
 
     private void into(Simulation simulation) {

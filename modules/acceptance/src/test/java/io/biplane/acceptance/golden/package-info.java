@@ -25,15 +25,15 @@
  * FAILED, exit 1
  * </pre>
  *
- * <p>Faults without a verb: {@link io.biplane.testbed.runner.Plant}. Seed 1.
+ * <p>Faults without a verb: {@link io.biplane.acceptance.golden.Plant}. Seed 1.
  * {@code -Dgolden.rewrite=true} rewrites the files that differ, and still fails;
  * {@code -Dgolden.only=cause/} runs the files whose names begin so. Folders say what a file is
- * there for; {@link io.biplane.testbed.golden.GoldenRunsCoverageTest} holds them to the language:
- * {@code verb/} one a verb, {@code check/} each check held and broken, {@code measure/} each
- * measure held and broken, {@code bound/}, {@code scope/}, {@code sometimes/} each word,
+ * there for; {@link io.biplane.acceptance.golden.GoldenRunsCoverageTest} holds them to the
+ * language: {@code verb/} one a verb, {@code check/} each check held and broken, {@code measure/}
+ * each measure held and broken, {@code bound/}, {@code scope/}, {@code sometimes/} each word,
  * {@code refused/} each verb that may have to be refused, {@code trigger/}, {@code when/} each
  * state, {@code role/} each target, {@code ending/} each way a run ends, {@code cause/} each kind
  * of cause, {@code budget/} each key of the budget, {@code step/} each way a step does not happen
  * as written.
  */
-package io.biplane.testbed.golden;
+package io.biplane.acceptance.golden;

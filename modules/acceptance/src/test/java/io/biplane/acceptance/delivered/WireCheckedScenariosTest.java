@@ -1,4 +1,4 @@
-package io.biplane.report.delivered;
+package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ class WireCheckedScenariosTest {
     private Path folder;
 
     @ParameterizedTest
-    @MethodSource("io.biplane.report.delivered.DeliveredScenariosTest#files")
+    @MethodSource("io.biplane.acceptance.delivered.DeliveredScenariosTest#files")
     void when_messagesAreReadFromTheirBytes_then_theRunIsTheRecordedOne(Path file)
             throws Exception {
         RunFingerprint run =

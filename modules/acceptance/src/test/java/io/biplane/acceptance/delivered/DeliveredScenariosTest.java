@@ -1,4 +1,4 @@
-package io.biplane.report.delivered;
+package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.biplane.testbed.golden;
+package io.biplane.acceptance.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;

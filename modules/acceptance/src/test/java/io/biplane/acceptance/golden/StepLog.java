@@ -1,4 +1,4 @@
-package io.biplane.testbed.golden;
+package io.biplane.acceptance.golden;
 
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.model.Scenario;
