@@ -24,6 +24,13 @@ public final class LeaseCore {
     public static final Setting<Double> FORTIFIED = Setting.fraction(
             "kv.raft.leader_fortification.fraction_enabled", SettingScope.SYSTEM_ONLY);
 
+    /**
+     * Whether every range has an expiration lease. Source: CockroachDB
+     * {@code ExpirationLeasesOnly}.
+     */
+    public static final Setting<Boolean> EXPIRATION_ONLY =
+            Setting.bool("kv.lease.expiration_leases_only.enabled", SettingScope.SYSTEM_ONLY);
+
     private LeaseCore() {}
 
     /**
@@ -39,11 +46,14 @@ public final class LeaseCore {
     }
 
     /**
-     * The same when the leaders of a share of the ranges only are fortified: which, their ids
-     * decide.
+     * The same under settings: all have expiration leases, or the leaders of a share of the ranges
+     * only are fortified; which, their ids decide.
      */
     public static LeaseKind kindFor(
             RangeDescriptor range, ClusterVersion active, LiveSettings settings) {
+        if (settings.value(EXPIRATION_ONLY)) {
+            return LeaseKind.EXPIRATION;
+        }
         LeaseKind kind = kindFor(range.span(), active);
         double share = settings.value(FORTIFIED);
         return kind == LeaseKind.LEADER && place(range.id()) >= share ? LeaseKind.EPOCH : kind;

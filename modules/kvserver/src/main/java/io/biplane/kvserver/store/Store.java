@@ -210,6 +210,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
         setup.views()
                 .settings()
                 .onChange(LeaseCore.FORTIFIED, share -> self.tell(LeaseKindsChanged.INSTANCE));
+        setup.views()
+                .settings()
+                .onChange(LeaseCore.EXPIRATION_ONLY, only -> self.tell(LeaseKindsChanged.INSTANCE));
         replicateQueue.begin(now());
         leaseQueue.begin(now());
         if (Bootstrap.isDone(setup.engine())) {

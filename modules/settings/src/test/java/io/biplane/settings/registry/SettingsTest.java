@@ -25,8 +25,8 @@ class SettingsTest {
 
     @Test
     void when_theTableIsRead_then_countsByScopeAgreeWithTheReference() {
-        // 457 rows of which 31 are old names; the scopes below include non-public ones.
-        long aliases = 457 - registry.all().size();
+        // 459 rows of which 32 are old names; the scopes below include non-public ones.
+        long aliases = 459 - registry.all().size();
         assertThat(aliases).isBetween(20L, 60L);
         assertThat(registry.require("kv.rangefeed.enabled").scope())
                 .isEqualTo(SettingScope.SYSTEM_VISIBLE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.StatementResult;
@@ -76,6 +77,30 @@ class SettingEffectsTest {
                     .sorted()
                     .toList();
             assertThat(String.join(" and ", taken)).isEqualTo(kinds);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24.1, epoch", "25.4, leader"})
+    void all_ranges_take_expiration_leases_and_give_them_up(String version, String otherwise) {
+        ClusterConfig config = ClusterConfig.of(3, ClusterVersion.parse(version))
+                .with(VirtualClusterConfig.of("main", 4));
+        try (TestCluster test = TestCluster.up(config)) {
+            // Until idle ranges sleep.
+            test.runFor(10);
+            for (boolean isOnly : List.of(true, false)) {
+                test.changes.clear();
+                test.rows(
+                        "system",
+                        "SET CLUSTER SETTING kv.lease.expiration_leases_only.enabled = " + isOnly);
+                test.runFor(8);
+
+                assertThat(test.changes("lease.acquired"))
+                        .hasSizeGreaterThanOrEqualTo(4)
+                        .allMatch(line ->
+                                line.contains(" kind=" + (isOnly ? "expiration" : otherwise)));
+                assertThat(test.changes("lease.expired")).isEmpty();
+            }
         }
     }
 
