@@ -10,7 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** {@code biplane failover}. */
@@ -90,17 +93,20 @@ final class FailoverTest {
                 .contains("by design nobody takes them");
     }
 
-    /** With this seed one range needs a second election. */
+    /** With this seed one range needs a second election, when the node has ended itself. */
     @Test
+    @Tag("slow")
     void a_second_election_is_told() {
         Session session = new Session();
-        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "85"))
+        assertThat(session.run(
+                        "failover", "--failures", "1", "--only", "disk_stall", "--seed", "20"))
                 .isZero();
-        assertThat(session.out()).contains("66%", "kill: Some ranges needed a second election");
+        assertThat(session.out()).contains("disk stall: Some ranges needed a second election");
     }
 
     /** With this seed a range needed a second election before docs/decisions/0387. */
     @Test
+    @Tag("slow")
     void a_zone_is_lost_with_one_election() {
         Session session = new Session();
         assertThat(session.run(
@@ -111,15 +117,26 @@ final class FailoverTest {
                 .doesNotContain("second election");
     }
 
-    /** With this seed the node has no expiration lease. */
+    /**
+     * With caches that were cold its first request waited for the range of descriptors: 1.3 s to
+     * 3.1 s with these seeds.
+     */
     @Test
-    void a_cell_without_a_lease_says_so() {
-        Session session = new Session();
-        assertThat(session.run("failover", "--failures", "1", "--only", "kill", "--seed", "16"))
-                .isOne();
-        assertThat(session.out())
-                .contains("expiration lease: nothing was measured")
-                .doesNotContain("nothing explains it");
+    void a_range_is_served_soon_after_its_lease_is_taken() throws Exception {
+        List<String> lines = rows("kill", 4);
+        for (String lease : List.of("leader lease", "expiration lease", "epoch lease")) {
+            Map<String, Double> taken = new TreeMap<>();
+            List<Double> waits = new ArrayList<>();
+            for (String line : lines) {
+                String[] row = line.split(",");
+                if (row[1].equals(lease) && row[4].equals("lease taken")) {
+                    taken.put(row[2] + row[3], Double.valueOf(row[5]));
+                } else if (row[1].equals(lease) && row[4].equals("first served")) {
+                    waits.add(Double.parseDouble(row[5]) - taken.get(row[2] + row[3]));
+                }
+            }
+            assertThat(waits).as(lease).hasSizeGreaterThanOrEqualTo(6).allMatch(wait -> wait < 1.2);
+        }
     }
 
     /** With this seed the node has the empty range before the first virtual cluster's. */
@@ -136,6 +153,7 @@ final class FailoverTest {
      * virtual clusters make no difference.
      */
     @Test
+    @Tag("slow")
     void a_drain_is_felt_with_virtual_clusters_and_little_without() throws Exception {
         List<String> lines = rows("drain", 3);
         assertThat(seconds(lines, "virtualized", "lease taken elsewhere")).isBetween(2.0, 2.6);

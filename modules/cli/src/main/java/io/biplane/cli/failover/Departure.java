@@ -95,7 +95,7 @@ enum Departure {
     long watchedNanos() {
         return 1_000_000L
                 * switch (this) {
-                    case DRAIN -> 4_400;
+                    case DRAIN -> 4_900;
                     case ROLLING_RESTART -> 37_900;
                     case ZONE_LOSS -> 10_900;
                 };

@@ -31,6 +31,12 @@ final class DepartureRun implements RunObserver {
     /** Time for what has waited for a lease to be answered. Our choice. */
     private static final long ANSWER_NANOS = 2_000_000_000L;
 
+    /**
+     * Time for servers to find a lease that has moved: the first request of each goes astray. Our
+     * choice.
+     */
+    private static final long FOUND_NANOS = 500_000_000L;
+
     private final long seed;
 
     /** Who took each range's lease last. */
@@ -50,8 +56,14 @@ final class DepartureRun implements RunObserver {
 
     /** How many elections each range has had while hosts were going. */
     private final Map<RangeId, Long> campaigns = new TreeMap<>();
-    /** How many of them came before each sample of a lease. */
-    private final Map<Phase.Sample, Long> elections = new LinkedHashMap<>();
+    /** When each range last got a leader. */
+    private final Map<RangeId, Long> elected = new TreeMap<>();
+
+    /** What came before each sample of a lease. */
+    private final Map<Phase.Sample, Elections> elections = new LinkedHashMap<>();
+
+    /** @param wonNanos when the last one was won, since the node began to go */
+    private record Elections(long count, long wonNanos) {}
 
     private final List<RawSample> operations = new ArrayList<>();
     private final List<RangeId> stranded = new ArrayList<>();
@@ -154,9 +166,13 @@ final class DepartureRun implements RunObserver {
             if (from != null) {
                 elections.put(
                         add(Felt.LEASE, lease.range().toString(), from, atNanos),
-                        campaigns.getOrDefault(lease.range(), 0L));
+                        new Elections(
+                                campaigns.getOrDefault(lease.range(), 0L),
+                                elected.getOrDefault(lease.range(), from) - from));
                 campaigns.remove(lease.range());
             }
+        } else if (change instanceof KvServerChange.LeaderElected leader) {
+            elected.put(leader.range(), atNanos);
         } else if (change instanceof KvServerChange.LeaseExpired ended) {
             free.putIfAbsent(ended.range(), going.firstEntry().getValue());
         } else if (change instanceof TestbedChange.SessionMoved moved) {
@@ -188,7 +204,7 @@ final class DepartureRun implements RunObserver {
     private Phase.Sample add(Felt phase, String of, long since, long atNanos) {
         Phase.Sample sample = new Phase.Sample(seed, of, atNanos - since);
         felt.get(phase).add(sample);
-        lasting.merge(since, atNanos, Math::max);
+        lasting.merge(since, phase == Felt.LEASE ? atNanos + FOUND_NANOS : atNanos, Math::max);
         return sample;
     }
 
@@ -206,9 +222,10 @@ final class DepartureRun implements RunObserver {
         return felt.get(phase);
     }
 
-    /** How many elections a range had until its lease was taken, of a sample of leases. */
-    long elections(Phase.Sample lease) {
-        return elections.get(lease);
+    /** Whether one more election than is published explains a sample of leases. */
+    boolean isElectedAgain(Phase.Sample lease, Published published) {
+        Elections before = elections.get(lease);
+        return published.holdsWithSecondElection(lease.nanos(), before.wonNanos(), before.count());
     }
 
     /** Adds what answers took; to be called once, when the run is over. */

@@ -56,8 +56,8 @@ final class DepartureTable {
 
     private static boolean isElectedAgain(Published published, DepartureRun run) {
         return run.samples(Felt.LEASE).stream()
-                .allMatch(lease -> published.holds(lease.nanos())
-                        || published.holdsWithSecondElection(lease.nanos(), run.elections(lease)));
+                .allMatch(lease ->
+                        published.holds(lease.nanos()) || run.isElectedAgain(lease, published));
     }
 
     PhaseRows rows() {

@@ -28,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,10 +48,8 @@ import java.util.stream.Collectors;
                 + "virtual clusters and without; what clients felt.")
 public final class FailoverCommand implements Callable<Integer> {
     private static final int FAILURES_MAX = 10_000;
-    /** A release whose tables have leader leases; some system ranges have expiration leases. */
-    private static final String LEADER_LEASES = "25.2";
-    /** The last releases but a few whose tables have epoch leases. */
-    private static final String EPOCH_LEASES = "24.1";
+    /** So many leases of the table a node has, at least as a rule. */
+    private static final int LEASES_OF_A_NODE = 3;
 
     private final CliEnvironment environment;
 
@@ -61,7 +58,8 @@ public final class FailoverCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "20",
             description = "Failures of each kind and with each kind of lease; of one the ranges of "
-                    + "the failed node count each. As many drains, restarts and lost zones. "
+                    + "the failed node count each, and expiration leases take a third as many failures. "
+                    + "As many drains, restarts and lost zones. "
                     + "Default: ${DEFAULT-VALUE}.")
     private int failures;
 
@@ -133,14 +131,10 @@ public final class FailoverCommand implements Callable<Integer> {
             // All runs are begun before any is waited for: no thread idles at the end of a cell.
             List<Runnable> entries = new ArrayList<>();
             for (Failure failure : failing) {
-                entries.add(begin(
-                        failure,
-                        LEADER_LEASES,
-                        threads,
-                        ranges,
-                        LeaseKind.LEADER,
-                        LeaseKind.EXPIRATION));
-                entries.add(begin(failure, EPOCH_LEASES, threads, ranges, LeaseKind.EPOCH));
+                for (LeaseKind kind :
+                        List.of(LeaseKind.LEADER, LeaseKind.EXPIRATION, LeaseKind.EPOCH)) {
+                    entries.add(begin(failure, kind, threads, ranges));
+                }
             }
             for (Departure departure : going) {
                 entries.add(begin(departure, true, threads, clients));
@@ -166,25 +160,24 @@ public final class FailoverCommand implements Callable<Integer> {
                 .number();
     }
 
-    /** Begins the runs of a release; what it returns waits for them and fills in their cells. */
+    /** Begins the runs of a cell; what it returns waits for them and fills it in. */
     private Runnable begin(
-            Failure failure,
-            String release,
-            VariantThreads threads,
-            FailoverTable table,
-            LeaseKind... kinds) {
-        String names = Arrays.stream(kinds)
-                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(", "));
+            Failure failure, LeaseKind kind, VariantThreads threads, FailoverTable table) {
         SeededRun<List<Takeover>> run = (engine, runSeed) -> {
-            FailoverRun watch = new FailoverRun(runSeed);
-            run(engine, header(failure.scenario(release), runSeed), watch, watch::isOver);
+            FailoverRun watch = new FailoverRun(runSeed, kind);
+            run(engine, header(failure.scenario(kind), runSeed), watch, watch::isOver);
             return watch.takeovers();
         };
-        return begin(failure.words() + ", " + names, threads, failures, run, runs -> {
-            List<Takeover> takeovers = runs.stream().flatMap(List::stream).toList();
-            Arrays.stream(kinds).forEach(kind -> table.add(failure, kind, takeovers));
-        });
+        // The other leases of a node end together, with its liveness or support; these each at a
+        // time of its own.
+        int each = kind == LeaseKind.EXPIRATION ? LEASES_OF_A_NODE : 1;
+        return begin(
+                failure.words() + ", " + kind.name().toLowerCase(Locale.ROOT),
+                threads,
+                (failures + each - 1) / each,
+                run,
+                runs -> table.add(
+                        failure, kind, runs.stream().flatMap(List::stream).toList()));
     }
 
     private Runnable begin(

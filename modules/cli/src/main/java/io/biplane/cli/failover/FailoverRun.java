@@ -26,15 +26,21 @@ import java.util.function.LongSupplier;
 
 /** Watches one run, and tells which ranges changed hands over the failure, and when. */
 final class FailoverRun implements RunObserver {
-    /** From the run's zero on, which comes at a drawn instant of a cluster that has settled. */
-    static final long FAILS_AT_NANOS = 100_000_000L;
+    /**
+     * From the run's zero on, which comes at a drawn instant of a cluster that has settled. By then
+     * clients have logged in and servers know where ranges are: else a first request would wait for
+     * the range of descriptors, whatever its own range's lease.
+     */
+    static final long FAILS_AT_NANOS = 2_000_000_000L;
 
     /** Runs can be stopped so often. */
     static final long LAST_LOOK_NANOS = 100_000_000L;
 
     private final long seed;
-    /** The leases that the node had when it failed. */
-    private final Map<RangeId, LeaseKind> leases = new TreeMap<>();
+    private final LeaseKind kind;
+
+    /** The ranges of which the node had a lease of that kind when it failed. */
+    private final Set<RangeId> leases = new TreeSet<>();
     /**
      * The ranges of the virtual cluster: its load and its servers ask them all. Nobody asks the
      * empty one before them.
@@ -54,20 +60,21 @@ final class FailoverRun implements RunObserver {
 
     private boolean isOver;
 
-    FailoverRun(long seed) {
+    FailoverRun(long seed, LeaseKind kind) {
+        this.kind = kind;
         this.seed = seed;
     }
 
     /** In order of ranges. */
     List<Takeover> takeovers() {
-        return leases.entrySet().stream()
-                .map(lease -> new Takeover(
-                        lease.getValue(),
+        return leases.stream()
+                .map(range -> new Takeover(
+                        kind,
                         seed,
-                        lease.getKey().toString(),
-                        asked.contains(lease.getKey()),
-                        moments.getOrDefault(lease.getKey(), Map.of()),
-                        campaigns.getOrDefault(lease.getKey(), List.of())))
+                        range.toString(),
+                        asked.contains(range),
+                        moments.getOrDefault(range, Map.of()),
+                        campaigns.getOrDefault(range, List.of())))
                 .toList();
     }
 
@@ -105,10 +112,12 @@ final class FailoverRun implements RunObserver {
             failsAtNanos = clock.getAsLong() + FAILS_AT_NANOS;
         }
         isOver |= atNanos >= scenario.horizonNanos() - LAST_LOOK_NANOS
-                || atNanos > FAILS_AT_NANOS
-                        && leases.keySet().stream()
-                                .allMatch(range ->
-                                        has(range, Moment.SERVED) && has(range, Moment.NOTICED));
+                || atNanos > FAILS_AT_NANOS && leases.stream().allMatch(this::isBack);
+    }
+
+    private boolean isBack(RangeId range) {
+        return has(range, asked.contains(range) ? Moment.SERVED : Moment.TAKEN)
+                && has(range, Moment.NOTICED);
     }
 
     private boolean hasFailed() {
@@ -124,8 +133,8 @@ final class FailoverRun implements RunObserver {
         if (!hasFailed()) {
             if (change instanceof KvServerChange.LeaseAcquired lease) {
                 leases.remove(lease.range());
-                if (isFailing) {
-                    leases.put(lease.range(), lease.leaseKind());
+                if (isFailing && lease.leaseKind() == kind) {
+                    leases.add(lease.range());
                 }
             }
         } else if (!isFailing) {
@@ -137,11 +146,11 @@ final class FailoverRun implements RunObserver {
         if (change instanceof KvServerChange.NodeStateChanged news
                 && Failure.HOST.equals(news.node().toString())
                 && news.state() != NodeState.LIVE) {
-            leases.keySet().forEach(range -> first(range, Moment.NOTICED, sinceNanos()));
+            leases.forEach(range -> first(range, Moment.NOTICED, sinceNanos()));
         } else if (change instanceof KvServerChange.LeaderElected elected) {
             untilTaken(elected.range(), Moment.ELECTED, sinceNanos());
         } else if (change instanceof KvServerChange.LeaseAcquired lease) {
-            if (leases.get(lease.range()) == LeaseKind.LEADER && withdrawals.containsKey(host)) {
+            if (kind == LeaseKind.LEADER && withdrawals.containsKey(host)) {
                 untilTaken(lease.range(), Moment.ENDED, withdrawals.get(host));
             }
             untilTaken(lease.range(), Moment.TAKEN, sinceNanos());
@@ -160,6 +169,7 @@ final class FailoverRun implements RunObserver {
         } else if (measurement instanceof LeaseMeasurement.Campaigned begun) {
             campaigns.computeIfAbsent(begun.range(), none -> new ArrayList<>()).add(sinceNanos());
         } else if (measurement instanceof LeaseMeasurement.Served served
+                && asked.contains(served.range())
                 && has(served.range(), Moment.TAKEN)) {
             first(served.range(), Moment.SERVED, sinceNanos());
         }
@@ -171,7 +181,7 @@ final class FailoverRun implements RunObserver {
 
     /** What counts only while the range is without a leaseholder. */
     private void untilTaken(RangeId range, Moment moment, long nanos) {
-        if (leases.containsKey(range) && !has(range, Moment.TAKEN)) {
+        if (leases.contains(range) && !has(range, Moment.TAKEN)) {
             first(range, moment, nanos);
         }
     }

@@ -25,9 +25,7 @@ final class FailoverTable {
     private final PhaseRows rows = new PhaseRows("failure", "lease", 2);
 
     /** One more cell: all ranges with one kind of lease after one kind of failure. */
-    void add(Failure failure, LeaseKind kind, List<Takeover> all) {
-        List<Takeover> takeovers =
-                all.stream().filter(takeover -> takeover.kind() == kind).toList();
+    void add(Failure failure, LeaseKind kind, List<Takeover> takeovers) {
         Cell cell = Cell.of(failure, kind, takeovers);
         rows.add(cell);
         rows.note(PEAKS);
@@ -55,37 +53,34 @@ final class FailoverTable {
             boolean mayLack = takeover.kind() != LeaseKind.EXPIRATION || moment == Moment.SERVED;
             return own.filter(why -> failure == Failure.STUCK_ACTOR && mayLack);
         }
-        boolean isHeldUp = Published.of(moment, takeover.kind())
-                .filter(published ->
-                        published.extended(failure.delaySecondsMax()).holds(nanos))
-                .isPresent();
-        return byElection(takeover, moment, nanos).or(() -> own.filter(why -> isHeldUp));
+        Published heldUp = Published.of(moment, takeover.kind())
+                .orElseThrow()
+                .extended(failure.delaySecondsMax());
+        Long elected = takeover.nanos().get(Moment.ELECTED);
+        boolean isByElection =
+                elected != null && (moment == Moment.ELECTED || moment == Moment.TAKEN);
+        if (isByElection && wasQuiesced(takeover, nanos)) {
+            return Optional.of(QUIESCED);
+        }
+        // Before elections are counted: those against a leader that is still heard lead nowhere.
+        if (heldUp.holds(nanos)) {
+            return own;
+        }
+        return Optional.of(SECOND_ELECTION)
+                .filter(why -> isByElection
+                        && heldUp.holdsWithSecondElection(
+                                nanos, elected, takeover.elections(nanos)));
     }
 
-    private static Optional<String> byElection(Takeover takeover, Moment moment, long nanos) {
-        boolean isByElection = (moment == Moment.ELECTED || moment == Moment.TAKEN)
-                && takeover.nanos().containsKey(Moment.ELECTED);
-        if (!isByElection) {
-            return Optional.empty();
-        }
-        if (takeover.kind() == LeaseKind.EPOCH
-                && takeover.isAsPublished(Moment.TAKEN)
-                && nanos >= takeover.nanos().getOrDefault(Moment.ENDED, Long.MAX_VALUE)) {
-            return Optional.of(QUIESCED);
-        }
+    private static boolean wasQuiesced(Takeover takeover, long nanos) {
+        boolean isTakenInTime = takeover.isAsPublished(Moment.TAKEN)
+                && nanos >= takeover.nanos().getOrDefault(Moment.ENDED, Long.MAX_VALUE);
         // Its liveness may lapse though it keeps its lease, as when its stuck store has the
         // liveness range.
-        boolean hasLapsed = takeover.kind() == LeaseKind.EPOCH
-                && takeover.nanos().containsKey(Moment.NOTICED)
+        boolean hasLapsed = takeover.nanos().containsKey(Moment.NOTICED)
                 && !takeover.nanos().containsKey(Moment.TAKEN)
                 && Published.of(Moment.ENDED, LeaseKind.EPOCH).orElseThrow().holds(nanos);
-        if (hasLapsed) {
-            return Optional.of(QUIESCED);
-        }
-        return Published.of(moment, takeover.kind())
-                .filter(published ->
-                        published.holdsWithSecondElection(nanos, takeover.elections(nanos)))
-                .map(late -> SECOND_ELECTION);
+        return takeover.kind() == LeaseKind.EPOCH && (isTakenInTime || hasLapsed);
     }
 
     PhaseRows rows() {

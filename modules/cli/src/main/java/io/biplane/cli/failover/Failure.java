@@ -1,5 +1,7 @@
 package io.biplane.cli.failover;
 
+import io.biplane.kv.api.LeaseKind;
+
 /** Ways in which a leaseholder's node fails, all of {@code n1}. */
 enum Failure {
     /** Its process is gone, and peers see their connections reset. */
@@ -22,7 +24,7 @@ enum Failure {
             "stall_actor: { node: n1, actor: store }",
             "A node whose store is stuck is alive, and epoch and leader leases live as long as their "
                     + "node does: by design nobody takes them. Expiration leases run out, since "
-                    + "nothing extends them."),
+                    + "nothing extends them; but a server that knows the old holder goes on asking it."),
     /** No packet passes between it and the others. */
     PARTITION("cut both ways", "partition: { between: [[n1], [others]] }", ""),
     /** Nothing of what it says arrives. */
@@ -34,7 +36,7 @@ enum Failure {
             "What such a node sends still arrives: a lease that it extends last, before another "
                     + "leads, runs out later.");
 
-    /** The host that fails; the first ranges' leases are there, one of each kind among them. */
+    /** The host that fails; the first ranges' leases are there. */
     static final String HOST = "n1";
 
     /** The default of {@code storage.max_sync_duration}. */
@@ -74,11 +76,16 @@ enum Failure {
      * is expected to go, else the published peaks.
      */
     private String horizon() {
-        return this == DISK_STALL ? "30s" : this == STUCK_ACTOR ? "12s" : "20s";
+        return this == DISK_STALL ? "32s" : this == STUCK_ACTOR ? "14s" : "22s";
     }
 
-    /** The scenario: the node fails {@link FailoverRun#FAILS_AT_NANOS} after its beginning. */
-    String scenario(String release) {
+    /**
+     * The scenario: the node fails {@link FailoverRun#FAILS_AT_NANOS} after its beginning.
+     *
+     * @param kind of the leases that tables have: leader leases at the first release that has them,
+     *     the others at one whose leaders are not fortified
+     */
+    String scenario(LeaseKind kind) {
         return """
                 scenario: a leaseholder's node fails
                 clusters:
@@ -86,11 +93,16 @@ enum Failure {
                     nodes: 5
                     version: "%s"
                     storage: heap
+                    settings: { kv.lease.expiration_leases_only.enabled: %s }
                     virtual_clusters: { main: { ranges: 10 } }
-                load: { kv: { virtual_cluster: main, workload: kv, clients: 30, rate: 20/s, keys: 200, from: 100ms, timeout: 60s } }
+                load: { kv: { virtual_cluster: main, workload: kv, clients: 30, rate: 20/s, keys: 200, timeout: 60s } }
                 warmup: 0s
                 horizon: %s
-                timeline: [{ at: 100ms, id: fails, %s }]
-                """.formatted(release, horizon(), step);
+                timeline: [{ at: 2s, id: fails, %s }]
+                """.formatted(
+                        kind == LeaseKind.LEADER ? "25.2" : "24.1",
+                        kind == LeaseKind.EXPIRATION,
+                        horizon(),
+                        step);
     }
 }

@@ -13,6 +13,12 @@ import java.util.Optional;
  */
 record Published(double fromSeconds, double toSeconds) {
     static final double ELECTION_SECONDS_MAX = 4;
+
+    /**
+     * What the sums have for a new leader's lease: up to three round trips of 400 ms, to raise an
+     * epoch and to ask.
+     */
+    private static final double BEHIND_ELECTION_SECONDS_MAX = 1.2;
     /**
      * The sums have a lease extended at once when half of it is over. An extension that was under
      * way when its node failed is not there: the lease ends so much earlier.
@@ -91,10 +97,12 @@ record Published(double fromSeconds, double toSeconds) {
      * Whether one more election explains it: the sums have one. Its timeout is 2 s to 4 s, as
      * published.
      *
+     * @param electedNanos when the range had its leader: an election explains no wait behind it
      * @param elections how many the range had in that time
      */
-    boolean holdsWithSecondElection(long nanos, long elections) {
+    boolean holdsWithSecondElection(long nanos, long electedNanos, long elections) {
         return elections > 1
+                && nanos - electedNanos <= BEHIND_ELECTION_SECONDS_MAX * 1e9
                 && nanos >= fromSeconds * 1e9
                 && nanos <= (toSeconds + ELECTION_SECONDS_MAX) * 1e9;
     }

@@ -56,7 +56,7 @@ record Takeover(
         ELECTED("elected"),
         /** Another node applied a lease of its own. */
         TAKEN("lease taken"),
-        /** That node evaluated a request; left out when none came. */
+        /** That node evaluated a request; left out where the load sends none. */
         SERVED("first served");
 
         private final String words;

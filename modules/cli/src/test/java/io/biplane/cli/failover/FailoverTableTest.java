@@ -59,6 +59,18 @@ class FailoverTableTest {
     }
 
     @Test
+    void a_cell_without_a_lease_says_so() {
+        FailoverTable table = new FailoverTable();
+
+        table.add(Failure.KILL, LeaseKind.EXPIRATION, List.of());
+
+        assertThat(table.rows().isExplained()).isFalse();
+        assertThat(table.rows().text())
+                .contains("expiration lease: nothing was measured")
+                .doesNotContain("nothing explains it");
+    }
+
+    @Test
     void the_median_of_two_lies_between_them() {
         List<Phase.Sample> two = List.of(
                 new Phase.Sample(1, "r1", 4_000_000_000L),

@@ -17,12 +17,16 @@ class SecondElectionTest {
 
     /** Of a leader lease that is taken after 8 s, where 6.7 s are published. */
     private static PhaseRows late(long... campaignsSeconds) {
+        return electedAt(8, campaignsSeconds);
+    }
+
+    private static PhaseRows electedAt(long seconds, long... campaignsSeconds) {
         Takeover takeover = new Takeover(
                 LeaseKind.LEADER,
                 1,
                 "r7",
                 false,
-                Map.of(Moment.ELECTED, 8 * SECOND, Moment.TAKEN, 8 * SECOND),
+                Map.of(Moment.ELECTED, seconds * SECOND, Moment.TAKEN, 8 * SECOND),
                 Arrays.stream(campaignsSeconds).mapToObj(at -> at * SECOND).toList());
         FailoverTable table = new FailoverTable();
         table.add(Failure.KILL, LeaseKind.LEADER, List.of(takeover));
@@ -42,5 +46,10 @@ class SecondElectionTest {
             assertThat(rows.isExplained()).isFalse();
             assertThat(rows.text()).doesNotContain(FailoverTable.SECOND_ELECTION);
         }
+    }
+
+    @Test
+    void when_bothWereOverLongBeforeIt_then_nothingExplainsIt() {
+        assertThat(electedAt(4, 2, 3).isExplained()).isFalse();
     }
 }
