@@ -295,6 +295,9 @@ class SwarmWorkersTest {
             assertThat(late.run("swarm", file.toString(), "--bind", address)).isEqualTo(2);
             assertThat(late.err())
                     .contains("cannot listen at " + address, "port 0 is any free one");
+            assertThat(Files.isSymbolicLink(folder.resolve("alone/current")))
+                    .as("it would hide the swarm that has the port from --resume")
+                    .isFalse();
             Session worker = new Session().with("BIPLANE_OUT", folder.toString());
             assertThat(worker.run("worker", "--join", "127.0.0.1:1", "--bind", address))
                     .isEqualTo(2);

@@ -100,7 +100,6 @@ final class SwarmRunner {
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
             journal.begin(plan.order().id(), plan.known());
-            folder.makeCurrent(); // not sooner: it may be what is resumed
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
@@ -111,7 +110,8 @@ final class SwarmRunner {
             Watch watch =
                     new Watch(confirming(none, plan, folder, until), journal, console, startedAt);
             watch.resume(plan);
-            Leases leases = makeRuns(plan, threads, until - flags.reservedNanos(), cost, watch);
+            Leases leases =
+                    makeRuns(plan, folder, threads, until - flags.reservedNanos(), cost, watch);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
@@ -240,8 +240,9 @@ final class SwarmRunner {
     }
 
     /** Here, and wherever workers are; the result says who had which. */
-    private Leases makeRuns(Plan plan, int threads, long until, Cost cost, Watch watch)
-            throws InterruptedException {
+    private Leases makeRuns(
+            Plan plan, RunFolder folder, int threads, long until, Cost cost, Watch watch)
+            throws IOException, InterruptedException {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first().keySet());
         Generations generations = new Generations(orders, leases, plan.first());
@@ -286,6 +287,8 @@ final class SwarmRunner {
                 learn.andThen(watch::settle),
                 isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
+            // Not sooner: the link may name what is resumed, or a swarm that has the port.
+            folder.makeCurrent();
             new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos(), isLate)
                     .run(jobs, leases, threads, note.andThen(watch::ended));
             leases.awaitAll(isOver);
