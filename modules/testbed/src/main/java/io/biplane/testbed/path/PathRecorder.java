@@ -233,8 +233,11 @@ public final class PathRecorder implements RequestTracer {
 
     /** The slowest operations, load by load, in order of when they were due; call at the end. */
     public List<OperationPath> slowest(UnaryOperator<String> rangeNames) {
+        // A name is searched among all tables, and thousands of marks ask for a few.
+        Map<String, String> names = new TreeMap<>();
         return kept().stream()
-                .map(followed -> PathReader.read(followed, ends, rangeNames))
+                .map(followed -> PathReader.read(
+                        followed, ends, range -> names.computeIfAbsent(range, rangeNames)))
                 .toList();
     }
 
