@@ -12,6 +12,7 @@ import io.biplane.testbed.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -19,7 +20,7 @@ import java.util.List;
 
 /** A checker of one's own finds in a run's folder what it has found in the run. */
 class CheckOwnTest {
-    static final class ReadsNull implements Workload {
+    static class ReadsNull implements Workload {
         @Override
         public List<String> schema() {
             return List.of("CREATE TABLE numbers (id INT8 PRIMARY KEY)");
@@ -43,23 +44,101 @@ class CheckOwnTest {
         }
     }
 
-    @Test
-    void null_is_null_in_both(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("own.yaml"), """
+    static final class GivesUp extends ReadsNull {
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            if (number > 3) {
+                throw new IllegalStateException("enough");
+            }
+            return super.next(client, number, random);
+        }
+    }
+
+    static final class NobodyWaits implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            return history.stream()
+                    .filter(event -> event.atNanos() - event.dueAtNanos() > 100_000_000L)
+                    .findFirst()
+                    .map(event -> Finding.broken("somebody has waited", event.atNanos()))
+                    .orElse(Finding.held("nobody has"));
+        }
+    }
+
+    private static Path file(Path folder, Class<?> workload, String rest) throws IOException {
+        return Files.writeString(
+                folder.resolve("own.yaml"), """
                 scenario: own
-                horizon: 500ms
+                horizon: 1s
                 warmup: 0s
                 clusters: { e: { nodes: 1, storage: heap } }
-                load: { own: { workload: io.biplane.cli.CheckOwnTest$ReadsNull, clients: 1, rate: 20/s } }
-                expect: { always: [io.biplane.cli.CheckOwnTest$NeverNull(own)] }
-                """);
-        Session run = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
-        assertThat(run.run("run", file.toString(), "-q")).as(run.err()).isEqualTo(1);
+                load: { own: { workload: %s, clients: 1, rate: 20/s } }
+                %s
+                """.formatted(workload.getName(), rest));
+    }
 
-        Session check = new Session();
-        assertThat(check.run("check", folder.resolve("store/current").toString()))
+    private static String expecting(Class<?> checker) {
+        return "expect: { always: [" + checker.getName() + "(own)] }";
+    }
+
+    /** The folder of its run, which has failed. */
+    private static Path failed(Path file) {
+        Path store = file.resolveSibling("store");
+        Session run = new Session().with("BIPLANE_OUT", store.toString());
+        assertThat(run.run("run", file.toString(), "-q"))
+                .as(run.out() + run.err())
                 .isEqualTo(1);
-        assertThat(check.out()).contains("there is no number");
+        return store.resolve("current");
+    }
+
+    private static String checked(Path run, int code) {
+        Session check = new Session();
+        assertThat(check.run("check", run.toString()))
+                .as(check.out() + check.err())
+                .isEqualTo(code);
+        return check.out() + check.err();
+    }
+
+    @Test
+    void what_was_due_sooner_was_so_in_both(@TempDir Path folder) throws Exception {
+        String paused = "timeline: [{ at: 200ms, pause: n1, for: 500ms }]\n";
+
+        Path run = failed(file(folder, ReadsNull.class, paused + expecting(NobodyWaits.class)));
+
+        assertThat(checked(run, 1)).contains("somebody has waited");
+    }
+
+    @Test
+    void nothing_holds_of_a_run_that_has_stopped_or_without_the_checker(@TempDir Path folder)
+            throws Exception {
+        Path run = failed(file(folder, GivesUp.class, expecting(NobodyWaits.class)));
+
+        assertThat(checked(run, 3)).contains("the run has stopped");
+
+        Path scenario = run.resolve("scenario.yaml");
+        Files.writeString(scenario, Files.readString(scenario).replace("NobodyWaits", "Gone"));
+        assertThat(checked(run, 4)).contains("there is no class", "BIPLANE_CLASS_PATH");
+    }
+
+    @Test
+    void a_gate_is_not_green_when_no_check_reads_the_history(@TempDir Path folder)
+            throws Exception {
+        Session gate = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        assertThat(gate.run(
+                        "swarm",
+                        file(folder, ReadsNull.class, "").toString(),
+                        "--seeds=1",
+                        "--floor=served=0"))
+                .isEqualTo(3);
+        assertThat(gate.out()).contains("canary: no check reads the history of");
+    }
+
+    @Test
+    void null_is_null_in_both(@TempDir Path folder) throws Exception {
+        Path run = failed(file(folder, ReadsNull.class, expecting(NeverNull.class)));
+
+        assertThat(checked(run, 1)).contains("there is no number");
     }
 
     /** Printed nothing. */

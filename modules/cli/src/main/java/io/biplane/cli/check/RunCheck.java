@@ -9,6 +9,7 @@ import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunDirectory;
+import io.biplane.report.past.PastRun;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.model.LoadSpec;
@@ -16,8 +17,10 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.LoadChecks;
+import io.biplane.testbed.runner.own.OwnClass;
 
 import java.io.IOException;
+import java.io.LineNumberReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Judges a stored run by the checks of histories that its scenario asks for; prints nothing. */
 public final class RunCheck {
@@ -47,19 +51,24 @@ public final class RunCheck {
         List<Scenario> variants = RunDirectory.variants(source);
         boolean isInterrupted =
                 ReplayLine.read(source).filter(ReplayLine::isInterrupted).isPresent();
+        OwnClass.requireCheckers(variants);
+        List<String> stopped = PastRun.isIn(source) ? PastRun.stoppedVariants(source) : List.of();
         for (Scenario scenario : variants) {
-            all.add(ofVariant(source, scenario, isInterrupted));
+            all.add(ofVariant(
+                    source,
+                    scenario,
+                    isInterrupted,
+                    stopped.contains(scenario.variant().label())));
         }
         return all;
     }
 
-    private static Findings ofVariant(Path source, Scenario scenario, boolean isInterrupted)
+    private static Findings ofVariant(
+            Path source, Scenario scenario, boolean isInterrupted, boolean isStopped)
             throws IOException {
         String label = scenario.variant().label();
         Path folder = RunDirectory.filesOf(source, scenario);
-        List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY)).stream()
-                .map(RunCheck::event)
-                .toList();
+        List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY));
         List<Finding> all = new ArrayList<>();
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
@@ -67,14 +76,14 @@ public final class RunCheck {
                 var finding = isInterrupted
                         ? LoadChecks.INTERRUPTED
                         : LoadChecks.demanded(
-                                check, LoadChecks.ofStored(check, load.get(), history));
+                                check, LoadChecks.ofStored(check, load.get(), history, isStopped));
                 all.add(new Finding(check.label(), finding.outcome(), finding.detail()));
             }
         }
         return new Findings(label, all);
     }
 
-    private static HistoryEvent event(Event event) {
+    private static HistoryEvent event(Event event, long dueAtNanos) {
         return new HistoryEvent(
                 event.atNanos(),
                 event.process(),
@@ -85,7 +94,7 @@ public final class RunCheck {
                 event.context().virtualCluster(),
                 event.context().load(),
                 event.context().error(),
-                event.atNanos());
+                dueAtNanos);
     }
 
     /** As a workload gave it; the reader of histories has a value of its own for null. */
@@ -101,17 +110,43 @@ public final class RunCheck {
         return value == Nil.NIL ? null : value;
     }
 
-    private static List<Event> read(Path file) throws IOException {
+    private static List<HistoryEvent> read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw CommandFailure.usage("there is no history " + file);
         }
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            List<Event> events = new HistoryReader().readAll(reader);
+            List<Event> events = new ArrayList<>();
+            List<HistoryEvent> history = new ArrayList<>();
+            Map<Long, Long> dues = dues(file);
+            new HistoryReader().forEach(reader, (event, line) -> {
+                events.add(event);
+                history.add(event(event, dues.getOrDefault(line, event.atNanos())));
+            });
             // The checks take for granted what this refuses.
             Operations.pair(events);
-            return events;
+            return history;
         } catch (HistoryFormatException malformed) {
             throw new CommandFailure(ExitCode.BAD_SCENARIO, file + ": " + malformed.getMessage());
         }
+    }
+
+    /**
+     * When operations were due that began later, by line. Histories of other systems have no such
+     * thing, and their reader skips it.
+     */
+    private static Map<Long, Long> dues(Path file) throws IOException {
+        Map<Long, Long> dues = new TreeMap<>();
+        // What is no UTF-8 is for the reader of histories to tell.
+        try (LineNumberReader lines =
+                new LineNumberReader(Files.newBufferedReader(file, StandardCharsets.ISO_8859_1))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.contains("\"due\"")
+                        && HistoryReader.value(line).orElse(line) instanceof Map<?, ?> fields
+                        && fields.get("due") instanceof Long due) {
+                    dues.put((long) lines.getLineNumber(), due);
+                }
+            }
+        }
+        return dues;
     }
 }

@@ -2,7 +2,6 @@ package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.runner.shrink.DeltaDebugging;
 import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
@@ -122,7 +121,7 @@ public final class Shrinker {
         return !before.course().steps().isEmpty()
                 && best.course().steps().isEmpty()
                 && best.course().loads().stream()
-                        .anyMatch(load -> load.workload() instanceof WorkloadSpec.Own);
+                        .anyMatch(load -> load.workload().isOwn());
     }
 
     private void cutWhileItFails() {

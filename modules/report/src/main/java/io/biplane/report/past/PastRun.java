@@ -1,6 +1,7 @@
 package io.biplane.report.past;
 
 import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.sweep.VariantStatistics;
 
@@ -97,6 +98,25 @@ public record PastRun(
                         "they are a swarm's; name the folder of one of its files, such as 1-NAME in it");
             }
             return isRun ? run(folder, json) : sweep(folder, json);
+        }
+    }
+
+    /**
+     * Labels of the variants of a run that something stopped before their end, such as an
+     * invariant.
+     */
+    public static List<String> stoppedVariants(Path folder) throws IOException {
+        List<String> stops = Stream.of(CheckResult.Kind.values())
+                .filter(CheckResult.Kind::endsRun)
+                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                .toList();
+        try (Reader text =
+                Files.newBufferedReader(folder.resolve(RESULTS), StandardCharsets.UTF_8)) {
+            return JsonTree.read(text).objects("variants").stream()
+                    .filter(variant -> variant.objects("checks").stream()
+                            .anyMatch(check -> stops.contains(check.text("kind"))))
+                    .map(variant -> variant.text("variant"))
+                    .toList();
         }
     }
 

@@ -11,6 +11,11 @@ public sealed interface WorkloadSpec {
     /** Which operations there are. */
     Kind kind();
 
+    /** Whether a class of the user's says what the clients do. */
+    default boolean isOwn() {
+        return this instanceof Own;
+    }
+
     /** As a file has it: {@code kv}, or the name of a class. */
     default String word() {
         return kind().word();

@@ -117,12 +117,15 @@ public final class LoadChecks {
 
     /**
      * As {@link #ofServed}, but nothing holds of a run that was stopped before its final reads, as
-     * by an invariant. A workload of one's own need have none.
+     * by an invariant. A workload of one's own need have none, so its history does not tell.
+     *
+     * @param isStopped whether the run's results say that it was
      */
-    public static Finding ofStored(Check check, LoadSpec load, List<HistoryEvent> history) {
+    public static Finding ofStored(
+            Check check, LoadSpec load, List<HistoryEvent> history, boolean isStopped) {
         Finding found = ofServed(check, load, history);
-        boolean hasEnd = load.workload().kind() == WorkloadSpec.Kind.OWN
-                || HistoryChecks.hasEnd(of(load, history));
+        boolean hasEnd =
+                load.workload().isOwn() ? !isStopped : HistoryChecks.hasEnd(of(load, history));
         return found.outcome() == Outcome.HELD && !hasEnd
                 ? Finding.unknown("the run has stopped before its final reads")
                 : found;

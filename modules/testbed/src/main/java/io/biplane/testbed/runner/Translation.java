@@ -78,7 +78,7 @@ public final class Translation {
                         arrivals.untilNanos(),
                         arrivals.rampNanos(),
                         selection(arrivals),
-                        load.workload() instanceof WorkloadSpec.Own),
+                        load.workload().isOwn()),
                 load.timeoutNanos());
     }
 

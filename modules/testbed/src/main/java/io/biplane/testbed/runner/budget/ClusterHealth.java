@@ -5,7 +5,6 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -225,7 +224,7 @@ public final class ClusterHealth {
     private static boolean isDue(LoadSpec load, long fromNanos, long untilNanos) {
         Arrivals arrivals = load.arrivals();
         // Those of a user's are due anywhere in their client's period.
-        int apart = load.workload() instanceof WorkloadSpec.Own ? load.clients() : 1;
+        int apart = load.workload().isOwn() ? load.clients() : 1;
         double seconds = (Math.min(untilNanos, arrivals.untilNanos())
                         - Math.max(fromNanos, arrivals.fromNanos() + arrivals.rampNanos()))
                 / NANOS_PER_SECOND;

@@ -6,7 +6,6 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
@@ -44,6 +43,17 @@ public record Planting(Canary canary) implements Driver {
         return checked(scenario).isPresent();
     }
 
+    /**
+     * Whether there are only workloads of the user's own, and no check reads any: that is seen
+     * without a canary.
+     */
+    public static boolean isOwnAndUnread(Scenario scenario) {
+        return !scenario.loads().isEmpty()
+                && load(scenario).isEmpty()
+                && scenario.expectations().always().stream()
+                        .allMatch(check -> check.load().isEmpty());
+    }
+
     private static Optional<LoadSpec> checked(Scenario scenario) {
         return scenario.expectations().always().stream()
                 .filter(Check::hasToHold)
@@ -54,7 +64,7 @@ public record Planting(Canary canary) implements Driver {
     }
 
     private static boolean isKnown(LoadSpec load) {
-        return load.workload().kind() != WorkloadSpec.Kind.OWN;
+        return !load.workload().isOwn();
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A class of the user's that a scenario names.
@@ -49,10 +50,25 @@ public record OwnClass<T>(String name, Class<T> kind) {
      * @throws InvalidScenario with those that cannot, and where they are named
      */
     public static List<Class<?>> require(ScenarioFile file) throws InvalidScenario {
+        return require(file.scenarios(file.seed()), Scenario::loads);
+    }
+
+    /**
+     * What it takes to judge stored histories, which is no workload.
+     *
+     * @throws InvalidScenario with the checkers that cannot be used, and where they are named
+     */
+    public static void requireCheckers(List<Scenario> variants) throws InvalidScenario {
+        require(variants, scenario -> List.of());
+    }
+
+    private static List<Class<?>> require(
+            List<Scenario> variants, Function<Scenario, List<LoadSpec>> loads)
+            throws InvalidScenario {
         Set<Class<?>> found = new LinkedHashSet<>();
         Set<Problem> problems = new LinkedHashSet<>();
-        for (Scenario scenario : file.scenarios(file.seed())) {
-            for (LoadSpec load : scenario.loads()) {
+        for (Scenario scenario : variants) {
+            for (LoadSpec load : loads.apply(scenario)) {
                 if (load.workload() instanceof WorkloadSpec.Own own) {
                     workload(own.className()).look(load.position(), found, problems);
                 }

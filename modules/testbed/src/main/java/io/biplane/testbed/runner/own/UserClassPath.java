@@ -60,6 +60,9 @@ public final class UserClassPath {
                 throw new IllegalStateException("a file has an address", impossible);
             }
         }
-        return new URLClassLoader("user", urls.toArray(new URL[0]), own);
+        ClassLoader users = new URLClassLoader("user", urls.toArray(new URL[0]), own);
+        // As in a test: a checker that says 'assert' would hold of anything otherwise.
+        users.setDefaultAssertionStatus(true);
+        return users;
     }
 }

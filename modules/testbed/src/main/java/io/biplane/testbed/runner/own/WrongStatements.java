@@ -1,7 +1,6 @@
 package io.biplane.testbed.runner.own;
 
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -37,7 +36,7 @@ public final class WrongStatements {
 
     /** A broken check if a load has such an operation, with the first error. */
     public static Optional<CheckResult> of(LoadSpec load, List<HistoryEvent> history) {
-        if (!(load.workload() instanceof WorkloadSpec.Own)) {
+        if (!load.workload().isOwn()) {
             return Optional.empty();
         }
         List<HistoryEvent> events = history.stream()

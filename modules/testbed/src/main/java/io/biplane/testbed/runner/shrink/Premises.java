@@ -1,7 +1,6 @@
 package io.biplane.testbed.runner.shrink;
 
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -66,7 +65,7 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
      * of settings may begin; those of one's own workload have any.
      */
     public static boolean mayRead(String statement, LoadSpec load) {
-        return load.workload() instanceof WorkloadSpec.Own
+        return load.workload().isOwn()
                 || Pattern.compile("(?i)\\b" + Pattern.quote(load.name()) + "\\b(?!\\.)")
                         .matcher(statement)
                         .find();

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.swarm;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.canary.Planting;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.util.ArrayList;
@@ -187,6 +188,12 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             swarm.canaries().stream()
                     .filter(canary -> canary.foundBy().isEmpty())
                     .forEach(blind -> missed.add("canary: " + blind.words() + remedy(blind)));
+            loaded.stream()
+                    .filter(file -> Planting.isOwnAndUnread(file.header().first()))
+                    .forEach(
+                            file -> missed.add(
+                                    "canary: no check reads the history of " + file.path()
+                                            + "; let 'always' have a checker of its load, or give --floor canary=0"));
         }
         return missed;
     }

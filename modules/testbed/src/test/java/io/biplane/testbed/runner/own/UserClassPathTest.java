@@ -45,6 +45,7 @@ class UserClassPathTest {
         assertThat(code).isZero();
         Class<?> found = UserClassPath.loader(List.of(folder)).loadClass("shop.SoldOnce");
         assertThat(HistoryChecker.class).isAssignableFrom(found);
+        assertThat(found.desiredAssertionStatus()).isTrue();
     }
 
     @Test
