@@ -49,7 +49,7 @@ runs:
   steps:
     - id: run
       shell: bash
-      run: sh "$GITHUB_ACTION_PATH/run.sh"
+      run: exec sh "$GITHUB_ACTION_PATH/run.sh"
       env:
         SCENARIOS: ${{ inputs.scenarios }}
         MODE: ${{ inputs.mode }}

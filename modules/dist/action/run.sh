@@ -3,8 +3,12 @@
 # BIPLANE names the command; without it the one of this repository is built.
 set -eu
 
+output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
+
 die() {
     printf '::error::%s\n' "$1"
+    output verdict failed
+    output seeds-run 0
     exit 2
 }
 
@@ -14,7 +18,9 @@ case $SEEDS_MIN in '' | 0* | *[!0-9]* | ?????*) die "seeds-min: '$SEEDS_MIN' is 
 
 biplane=${BIPLANE:-$(CDPATH='' cd -- "${0%/*}/../../.." && pwd -P)/biplane}
 cd "$GITHUB_WORKSPACE"
-case $SCENARIOS in *'**'*) die "scenarios: ** stands for one folder here, as * does; name each depth: a/*.yaml a/*/*.yaml" ;; esac
+for input in "scenarios: $SCENARIOS" "regressions: ${REGRESSIONS:-}"; do
+    case $input in *'**'*) die "${input%%:*}: ** stands for one folder here, as * does; name each depth: a/*.yaml a/*/*.yaml" ;; esac
+done
 # shellcheck disable=SC2086
 set -- $SCENARIOS
 [ $# -gt 0 ] || die "scenarios: there is none"
@@ -86,13 +92,11 @@ for floor in ${FLOORS:-}; do
 done
 seeds=$known${known:+${seeds:+,}}$seeds
 
-output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
-
 verdict_of() {
     case $1 in
         0) echo held ;;
         1) echo broken ;;
-        3) echo inconclusive ;;
+        3 | 130) echo inconclusive ;;
         5) echo diverged ;;
         *) echo failed ;;
     esac
@@ -115,6 +119,7 @@ for file in ${REGRESSIONS:-}; do
     [ "$code" != 1 ] || [ -d "$store/regressions/latest" ] || code=70
     if [ "$code" = 3 ]; then
         echo "::warning::$file is undecided as it is written"
+        printf '%s is undecided as it is written\n\n' "$file" >>"$GITHUB_STEP_SUMMARY"
         undecided=3
     elif [ "$code" != 0 ]; then
         replay=$(sed -n 's/^  replay  //p' "$store/log.txt" | tail -n 1)
@@ -144,13 +149,25 @@ elif [ -z "$seeds" ]; then
 fi
 
 # The corpus is of seeds, so each has to make its run alone.
-code=$store/code
+rm -f "$store/pipe"
+mkfifo "$store/pipe"
+(trap '' INT TERM && exec tee "$store/log.txt" <"$store/pipe") &
+copying=$!
+# A job that is cancelled or times out signals this shell alone: the swarm has to hear of it, and what it has found is told.
+swarm=
+cancelled=
+trap 'cancelled=1; [ -z "$swarm" ] || kill "$swarm" 2>/dev/null || :' INT TERM
 # shellcheck disable=SC2086
-{
-    GITHUB_STEP_SUMMARY=$store/more.md "$biplane" swarm "$@" --seeds "$seeds" --no-explore $floors --budget "$BUDGET" \
-        --annotate github --color never --out "$store" 2>&1 && echo 0 >"$code" || echo $? >"$code"
-} | tee "$store/log.txt"
-code=$(cat "$code")
+GITHUB_STEP_SUMMARY=$store/more.md "$biplane" swarm "$@" --seeds "$seeds" --no-explore $floors --budget "$BUDGET" \
+    --annotate github --color never --out "$store" >"$store/pipe" 2>&1 &
+swarm=$!
+[ -z "$cancelled" ] || kill "$swarm"
+wait "$swarm" && code=0 || code=$?
+# A signal ends a wait; a second one would end the swarm before it has written.
+trap '' INT TERM
+[ -z "$cancelled" ] || { wait "$swarm" || :; code=130; }
+wait "$copying" || :
+rm -f "$store/pipe"
 # A Java that cannot start ends with 1 too.
 [ "$code" != 1 ] || [ -f "$store/latest/seeds.tsv" ] || code=70
 

@@ -3,6 +3,7 @@ package io.biplane.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -282,6 +283,31 @@ class ActionTest {
         assertThat(ended.outputs()).containsEntry("verdict", "failed");
     }
 
+    /** GitHub signals the process of the step, and none of its children. */
+    @Test
+    void when_theJobIsCancelled_then_whatWasFoundIsToldAndKept() throws Exception {
+        Files.writeString(folder.resolve("command"), """
+                #!/bin/sh
+                found() {
+                    mkdir "$RUNNER_TEMP/biplane/latest"
+                    printf 'file\\tseed\\tverdict\\na.yaml\\t7\\tbroken\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                    printf '7\\tx\\ta.yaml\\n' >"$RUNNER_TEMP/biplane/swarm-corpus.tsv"
+                    exit 130
+                }
+                trap found TERM
+                kill -TERM $PPID
+                while kill -0 $PPID; do :; done
+                """);
+
+        Action.Ended ended = run(0, "mode", "nightly", "corpus", "seeds.tsv", "fail-on", "never");
+
+        assertThat(ended.code()).as(ended.log()).isEqualTo(130);
+        assertThat(ended.outputs())
+                .containsEntry("verdict", "inconclusive")
+                .containsEntry("failing", "a.yaml:7");
+        assertThat(action.workspace().resolve("seeds.tsv")).hasContent("7\tx\ta.yaml");
+    }
+
     /** Rows: what fails the step. Columns: how a swarm ends. */
     @Test
     void when_theCommandHasEnded_then_theStepFailsAsItWasAskedTo() throws Exception {
@@ -318,12 +344,14 @@ class ActionTest {
             },
             {"scenarios", " ", "scenarios: there is none"},
             {"scenarios", "**/a.yaml", "scenarios: ** stands for one folder here"},
+            {"regressions", "**/a.yaml", "regressions: ** stands for one folder here"},
             {"scenarios", "nowhere/*.yaml", "scenarios: there is no file nowhere/*.yaml"},
         };
         for (String[] one : wrong) {
             Action.Ended ended = run(0, one[0], one[1]);
             assertThat(ended.code()).isEqualTo(2);
             assertThat(ended.log()).contains("::error::" + one[2]);
+            assertThat(ended.outputs()).containsEntry("verdict", "failed");
         }
     }
 
@@ -415,6 +443,7 @@ class ActionTest {
 
     /** A swarm leaves out what is expected as it is written, and takes other seeds. */
     @Test
+    @Tag("slow")
     void when_aKeptFileIsBrokenAsItIsWritten_then_theStepFailsWithItsSeed() throws Exception {
         Unpacked archive = Unpacked.into(
                 Files.createDirectory(folder.resolve("unpacked")),
@@ -446,6 +475,7 @@ class ActionTest {
 
         assertThat(undecided.code()).isEqualTo(3);
         assertThat(undecided.outputs()).containsEntry("verdict", "inconclusive");
+        assertThat(undecided.summary()).contains("scenarios/a.yaml is undecided");
         assertThat(run(0, "regressions", "gone.yaml").log())
                 .contains("::error::regressions: there is no file gone.yaml");
     }
