@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.process.Interruption;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -185,6 +186,7 @@ class FlagsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_coloursAreAsked_then_flagGoesBeforeEnvironmentAndThatBeforeTheTerminal()
             throws Exception {
         assertThat(run(session().with("BIPLANE_TTY", "1"), 0, "-q").out()).contains("\u001b[");
@@ -200,6 +202,7 @@ class FlagsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_standardErrorIsATerminal_then_aLineTellsHowFarItIs_unlessItIsNotWanted()
             throws Exception {
         assertThat(run(session().with("BIPLANE_TTY", "2"), 0).err())

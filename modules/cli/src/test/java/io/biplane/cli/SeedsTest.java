@@ -241,6 +241,7 @@ class SeedsTest {
 
     /** Checking them all took minutes of a wide range, which no budget counted. */
     @Test
+    @Tag("slow")
     void when_aSwarmsBudgetIsOver_then_itChecksNoFurtherSeeds() throws Exception {
         Path drawn = Files.writeString(
                 folder.resolve("drawn.yaml"), SMALL.replace("at: 1s", "at: 1s..10s"));
@@ -346,6 +347,7 @@ class SeedsTest {
 
     /** The node may still be down at the second step; a swarm has lengths of its own. */
     @Test
+    @Tag("slow")
     void when_onlyASwarmsDrawCannotHappen_then_itIsABadFileToo() throws Exception {
         String file = timeline("""
                   - { at: 1s, kill: n1, for: 500ms..1500ms }

@@ -185,6 +185,7 @@ public class StoppedRunTest {
     }
 
     @Test
+    @Tag("slow")
     void statistics_keep_the_variants_that_did_not_stop() throws Exception {
         String file = file("dark", "horizon: 1200ms\ncompare: { load.kv.keys: [4, 5] }\n");
         ScenarioEngine engine = breakingAfter(

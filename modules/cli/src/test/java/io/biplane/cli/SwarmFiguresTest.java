@@ -65,6 +65,7 @@ class SwarmFiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void a_step_that_fires_with_no_seed_misses_a_floor() throws Exception {
         assertThat(summary(
                         "{ at: 1s, id: a, pause: n1, for: 100ms }, { when: drained(n1), id: b, pause: n1, for: 100ms }",

@@ -205,6 +205,7 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
         // The leaseholder answers a few reads before all clients wait for writes.
         String text = """
@@ -226,6 +227,7 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_load_of_which_one_range_stays_dark_is_not_served() throws IOException {
         String half = file("half.yaml", """
                 scenario: half

@@ -305,6 +305,7 @@ class SwarmTest {
 
     /** Each of those runs can be had again by what the files name. */
     @Test
+    @Tag("slow")
     void later_runs_have_draws_of_earlier_ones_that_reached_something_new() throws Exception {
         Map<Long, String> made = new ConcurrentSkipListMap<>();
         ScenarioEngine quick = quick(made);
@@ -764,6 +765,7 @@ class SwarmTest {
     }
 
     @Test
+    @Tag("slow")
     void a_class_of_failure_has_a_budget_and_what_was_found_is_kept() throws Exception {
         scenario("1ms");
         Session session = session("a");

@@ -99,6 +99,7 @@ class DuringFaultsTest {
 
     /** Was red under {@code strict}: the steps were not over when the test was. */
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void what_is_healed_early_is_over(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault killed = chaos.inject("kill: n1, for: 1m");
         killed.heal();

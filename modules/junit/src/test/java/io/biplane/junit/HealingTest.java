@@ -9,6 +9,8 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.VirtualCluster;
 import io.biplane.testbed.cluster.NodeStatus;
 
+import org.junit.jupiter.api.Tag;
+
 import java.time.Duration;
 
 /** A fault's handle ends that fault and no other; a test gets along with the steps of its file. */
@@ -35,6 +37,7 @@ class HealingTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void all_that_is_healed_includes_drains_and_stops(
             Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.drain("n1");
@@ -104,6 +107,7 @@ class HealingTest {
 
     /** Was red under {@code strict}: the second heal found nothing. */
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void a_fault_may_be_healed_again_while_its_node_starts(
             Chaos chaos, SimClock clock, Cluster cluster) {
         Fault stalled = chaos.stallDisk("n1");
@@ -201,6 +205,7 @@ class HealingTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void a_start_outwaits_a_cut_that_the_test_heals(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault cut = chaos.isolate("n3");
         chaos.inject("restart: n3");
@@ -218,6 +223,7 @@ class HealingTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Tag("slow")
     void a_node_may_crash_while_it_starts(Chaos chaos, SimClock clock) {
         chaos.kill("n1").heal();
         chaos.kill("n1");

@@ -7,9 +7,12 @@ import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.testbed.cluster.NodeStatus;
 
+import org.junit.jupiter.api.Tag;
+
 /** The table of nodes goes by their liveness records, and not by what they tell of each other. */
 class NodeStatesTest {
     @BiplaneTest(seeds = 4)
+    @Tag("slow")
     void a_node_that_is_cut_off_makes_no_other_unavailable(
             Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.isolate("n1");
@@ -22,6 +25,7 @@ class NodeStatesTest {
 
     @BiplaneTest(seeds = 1)
     @Nodes(5)
+    @Tag("slow")
     void a_node_that_stands_still_is_unavailable_beside_a_dead_one(
             Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.kill("n4");

@@ -25,6 +25,7 @@ import io.biplane.testbed.workload.Workload;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -464,6 +465,7 @@ class VerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_test_that_waits_for_its_fault_keeps_it() {
         assertThat(launch("waits_for_its_fault").messages().get(0))
                 .contains("fails there without any step too", "timeline  kill n")
@@ -471,6 +473,7 @@ class VerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void shrinking_that_is_cut_short_says_so_and_the_report_has_the_failure() throws IOException {
         Files.writeString(folder.resolve("corpus"), "no folder");
 

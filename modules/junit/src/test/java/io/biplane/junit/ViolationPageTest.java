@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class ViolationPageTest {
     }
 
     @Test
+    @Tag("slow")
     void the_page_shows_a_real_violation(@TempDir Path folder) throws IOException {
         String page = Files.readString(Path.of("..", "..", "docs", "violations.md"));
         String message = Launched.run(Cleaning.class, folder, "biplane.seed", "1")

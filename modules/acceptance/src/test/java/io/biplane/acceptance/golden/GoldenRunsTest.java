@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,10 +36,21 @@ class GoldenRunsTest {
 
     @TestFactory
     Stream<DynamicTest> when_aScenarioIsRun_then_itGoesAndEndsAsWritten() {
-        // All are begun before the first is waited for.
+        return begun(file -> !file.isSlow());
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicTest> when_aScenarioIsLong_then_itGoesAndEndsAsWrittenToo() {
+        return begun(RunFile::isSlow);
+    }
+
+    /** All are begun before the first is waited for. */
+    private static Stream<DynamicTest> begun(Predicate<RunFile> isWanted) {
         String only = System.getProperty("golden.only", "");
         return RunFile.all().stream()
                 .filter(file -> file.name().startsWith(only))
+                .filter(isWanted)
                 .map(file -> {
                     Future<String> run = THREADS.submit(() -> RunPlayer.play(file, folder));
                     return DynamicTest.dynamicTest(file.name(), () -> check(file, run));
@@ -73,6 +86,9 @@ class GoldenRunsTest {
             assertThat(text)
                     .as("%s: the head names the seed, as 'seed 3'", file)
                     .noneMatch(line -> line.startsWith("seed:"));
+            assertThat(file.isSlow() && !file.name().matches("(fault|budget|cause)/.*"))
+                    .as("%s: each build has each word of the language", file)
+                    .isFalse();
             assertThat(file.head()).as(file.name()).anyMatch(line -> line.startsWith("# "));
         }
     }

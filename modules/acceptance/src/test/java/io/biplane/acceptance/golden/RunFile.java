@@ -62,6 +62,11 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
                 List.copyOf(lines.subList(rule + 1, lines.size())));
     }
 
+    /** Whether it takes over a second of a processor, and is left to the slow tests. */
+    boolean isSlow() {
+        return head.contains("slow");
+    }
+
     /** Words behind each directive of that name. */
     List<String> directives(String name) {
         return head.stream()

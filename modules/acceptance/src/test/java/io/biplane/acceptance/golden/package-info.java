@@ -7,6 +7,7 @@
  * show lease.acquired node.booted      kinds of state changes that stand in the log; optional
  * explain                              causes stand behind the verdicts; optional
  * seed 69                              that with which a swarm found something; optional
+ * slow                                 over a second long: runs with -Pthorough; optional
  * plant 2s lose_syncs                  a fault the language has no verb for; optional
  *
  * scenario: at most 25 lines, on heap storage

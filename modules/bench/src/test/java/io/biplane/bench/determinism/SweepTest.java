@@ -23,6 +23,7 @@ final class SweepTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void runs_in_opposite_orders_are_equal_and_what_does_not_hold_is_told() throws Exception {
         List<Job> jobs = List.of(
                 Job.of(scenario("good.yaml", HOLDS), 1),

@@ -41,6 +41,7 @@ class NeedleTest {
     }
 
     @Test
+    @Tag("slow")
     void each_anomaly_is_found_among_thousands_of_transactions() throws Exception {
         for (long seed = 1; seed <= 2; seed++) {
             plantEach(seed, 1_500, Needles.ALL);

@@ -243,6 +243,7 @@ class MoreLongHistoriesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_correct_object_is_found_so_and_wrong_answers_are_found(Subject subject)
             throws Exception {
         judge(subject, 2_000, 1);

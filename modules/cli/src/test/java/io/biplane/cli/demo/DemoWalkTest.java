@@ -63,6 +63,7 @@ class DemoWalkTest {
     }
 
     @Test
+    @Tag("slow")
     void when_psqlIsInstalled_then_itSeesVirtualClusters() throws Exception {
         assumeTrue(isInstalled("psql"));
         follow("virtual-clusters.md", true);

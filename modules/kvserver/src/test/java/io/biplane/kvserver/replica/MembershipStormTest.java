@@ -81,6 +81,7 @@ class MembershipStormTest {
     /** In 21 a range comes back to a node that still erases the journal of its former replica. */
     @ParameterizedTest
     @ValueSource(longs = {2, 21})
+    @Tag("slow")
     void when_pairsLoseBeatsAroundEachStep_then_everythingHolds(long seed) {
         storm(seed, Trouble.PAIRS, LOAD_NANOS);
     }

@@ -16,6 +16,7 @@ import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.store.Store;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -152,6 +153,7 @@ class SnapshotSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void when_theNewcomerIsCutOffForLong_then_theSnapshotIsGivenUpAndMadeAgainLater() {
         try (KvCluster cluster = loaded()) {
             Counters counters = new Counters(cluster);

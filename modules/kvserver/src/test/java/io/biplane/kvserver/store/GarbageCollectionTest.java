@@ -27,6 +27,7 @@ class GarbageCollectionTest {
     private static final int BYTES = 10_000;
 
     @Test
+    @Tag("slow")
     void when_versionsAreOlderThanTheirTimeToLive_then_onlyTheNewestIsKept() {
         onlyTheNewestIsKept(1);
     }

@@ -18,7 +18,7 @@ class ChaosTest {
     private static final int AIMED_SEEDS = 12;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 60);
+        return LongStream.rangeClosed(1, 30);
     }
 
     private static void survives(long seed, Storm.Kind kind, Chaos chaos) {

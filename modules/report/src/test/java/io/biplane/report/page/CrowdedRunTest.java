@@ -35,6 +35,7 @@ import io.biplane.testbed.result.Series;
 import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -207,7 +208,14 @@ final class CrowdedRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {2, 3, 4, 5, 6})
+    @Tag("slow")
+    void nor_with_other_seeds(long seed) {
+        no_label_lies_on_another(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void no_label_lies_on_another(long seed) {
         VariantResult variant = crowded(seed);
         List<VariantResult> both = List.of(variant, crowded(seed + 100));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class SampleScenariosTest {
     /** What is left out of it holds by default, so that nothing is lost. */
     @ParameterizedTest
     @MethodSource("files")
+    @Tag("slow")
     void when_aScenarioIsShortened_then_itBindsToTheSameScenario(Path file) throws Exception {
         ScenarioFile original = ScenarioFile.load(file, Overrides.NONE);
         String expanded = original.expanded(2);

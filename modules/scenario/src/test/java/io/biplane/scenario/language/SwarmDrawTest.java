@@ -111,6 +111,7 @@ final class SwarmDrawTest {
      * to fail when the run's own seed decides what is drawn anew, and with no later seed asked.
      */
     @Test
+    @Tag("slow")
     void a_later_seed_draws_a_part_anew() throws Exception {
         int anew = 0;
         int differing = 0;

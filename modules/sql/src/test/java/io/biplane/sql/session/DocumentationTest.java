@@ -14,6 +14,7 @@ import io.biplane.sql.scalar.SessionFunctions;
 import io.biplane.sql.scalar.SetFunction;
 import io.biplane.sql.types.registry.Types;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -41,6 +42,7 @@ class DocumentationTest {
 
     /** Kinds of statements are told apart by the keywords their canonical text begins with. */
     @Test
+    @Tag("slow")
     void when_thePageIsComparedWithTheTests_then_bothHoldTheSameKindsOfStatements()
             throws IOException {
         TreeSet<String> documented = new TreeSet<>();

@@ -46,6 +46,7 @@ class LogicFilesTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @Tag("slow")
     void when_theStoreAnswersLateAndInSmallPages_then_resultsAreTheSame(Path file) {
         assertThat(run(file, MemoryKv.paged(2))).isEmpty();
     }

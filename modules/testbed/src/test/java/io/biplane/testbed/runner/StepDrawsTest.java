@@ -9,6 +9,7 @@ import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.shrink.Cuts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ final class StepDrawsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_aStepIsLeftOut_then_theOthersDrawWhatTheyDrew(@TempDir Path folder) throws Exception {
         Tree whole = ScenarioFile.parse("draws.yaml", TEXT, Overrides.NONE).shortened(3);
         List<String> firings = firings(whole, folder.resolve("whole"));

@@ -166,6 +166,7 @@ class WireLawsTest {
      */
     @ParameterizedTest
     @MethodSource("codecs")
+    @Tag("slow")
     void when_aLengthIsCorrupt_then_itAllocatesNoMoreThanWhatIsThere(WireCodec<?> codec) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] tail = "\u00e9".repeat(TAIL_BYTES / 2).getBytes(StandardCharsets.UTF_8);
