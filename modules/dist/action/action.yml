@@ -24,7 +24,7 @@ inputs:
     description: Scenario files that are run once, as they are written and with their own seed, such as those of 'biplane shrink'
     default: ""
   fail-on:
-    description: "What fails the step: inconclusive (or worse), broken (or worse), never; wrong usage and the verdict failed always do"
+    description: "What fails the step: inconclusive (or worse), broken (or worse), never; wrong usage, a cancelled job and the verdict failed always do"
     default: inconclusive
 
 outputs:

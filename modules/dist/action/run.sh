@@ -5,10 +5,12 @@ set -eu
 
 output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
 
+# What holds if the step is refused or ended before it says more: of two lines the later counts.
+output verdict failed
+output seeds-run 0
+
 die() {
     printf '::error::%s\n' "$1"
-    output verdict failed
-    output seeds-run 0
     exit 2
 }
 
@@ -188,6 +190,7 @@ failing=
 if [ -f "$store/latest/seeds.tsv" ]; then
     ran=$(($(wc -l <"$store/latest/seeds.tsv") - 1))
     failing=$(awk -F '\t' '$3 == "broken" { printf "%s%s:%s", gap, $1, $2; gap = " " }' "$store/latest/seeds.tsv")
+    [ "$code" != 130 ] || [ -z "$failing" ] || verdict=broken
     output report "$(cd "$store/latest" && pwd -P)"
 fi
 replay=$(sed -n 's/^  replay  //p' "$store/log.txt" | tail -n 1)

@@ -303,7 +303,7 @@ class ActionTest {
 
         assertThat(ended.code()).as(ended.log()).isEqualTo(130);
         assertThat(ended.outputs())
-                .containsEntry("verdict", "inconclusive")
+                .containsEntry("verdict", "broken")
                 .containsEntry("failing", "a.yaml:7");
         assertThat(action.workspace().resolve("seeds.tsv")).hasContent("7\tx\ta.yaml");
     }
