@@ -259,7 +259,7 @@ final class LeaseReasons {
                     "nobody took over, because "
                             + (isLed
                                     ? "who led its Raft group could not get the lease"
-                                    : "no replica of it gathered a quorum to lead its Raft group"));
+                                    : "its Raft group had elected no leader by the end"));
         }
         String next = gap.next().get();
         String who = next + (next.equals(gap.holder()) ? " could serve again" : " took over")

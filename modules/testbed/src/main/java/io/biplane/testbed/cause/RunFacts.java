@@ -38,6 +38,11 @@ public final class RunFacts {
     /** By machine and topic, and for SQL servers their virtual cluster. */
     private final TreeMap<String, Trouble> open = new TreeMap<>();
 
+    /** Machines whose process is being drained, or has been. */
+    private final Set<String> draining = new TreeSet<>();
+    /** Machine and virtual cluster of each server that was last stopped by no drain. */
+    private final Set<String> stoppedServers = new TreeSet<>();
+
     private final List<Told> told = new ArrayList<>();
     /** Since the run's zero. */
     private final List<BuggifyFiring> firings = new ArrayList<>();
@@ -72,7 +77,13 @@ public final class RunFacts {
             miss(atNanos, host, crashed.name(), Kind.PROCESS_DOWN, "lost its SQL server of ");
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             miss(atNanos, host, stopped.name(), Kind.SERVICE, STOPPED);
+            if (!draining.contains(host)) {
+                stoppedServers.add(host + " " + stopped.name());
+            }
+        } else if (change instanceof NodeChange.NodeDrainEntered) {
+            draining.add(host);
         } else if (change instanceof SqlServerChange.TenantStarted started) {
+            stoppedServers.remove(host + " " + started.name());
             end(atNanos, host + " server " + started.name() + " ");
         } else if (change instanceof KvServerChange.LeaseTransferred lease) {
             told.add(new Told(atNanos, host, lease));
@@ -142,17 +153,18 @@ public final class RunFacts {
 
     /**
      * A new process starts no server of a service that is stopped, and says nothing of it. That is
-     * so if two others lack it; one may be drained.
+     * so if two others have stopped theirs without a drain; one may not have heard of its start.
      */
     private void boot(long atNanos, String host) {
         end(atNanos, host + " process");
+        draining.remove(host);
         Set<String> lacked = new TreeSet<>();
         for (Trouble other : List.copyOf(open.values())) {
             if (other.kind() == Kind.SERVICE
                     && SimClusters.nameIn(other.host()).equals(SimClusters.nameIn(host))
+                    && stoppedServers.contains(other.host() + " " + other.serverAtHome())
                     && !lacked.add(other.server())) {
-                String name = other.text().substring(STOPPED.length());
-                miss(other.fromNanos(), host, name, Kind.SERVICE, STOPPED);
+                miss(other.fromNanos(), host, other.serverAtHome(), Kind.SERVICE, STOPPED);
             }
         }
     }

@@ -20,6 +20,11 @@ record Trouble(
         return !server.isEmpty();
     }
 
+    /** As the virtual cluster of {@link #server} is called within its cluster. */
+    String serverAtHome() {
+        return server.substring(server.lastIndexOf('.') + 1);
+    }
+
     Trouble until(long endNanos) {
         return new Trouble(kind, host, text, fromNanos, endNanos, server);
     }
