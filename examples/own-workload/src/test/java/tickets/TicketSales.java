@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Customers who all want the best ticket that is left. */
-class TicketSales implements Workload {
+/** Customers who all want the best ticket that is left; no sale needs an earlier one. */
+class TicketSales implements Workload.Independent {
     private static final int TICKETS = 300;
 
     @Override

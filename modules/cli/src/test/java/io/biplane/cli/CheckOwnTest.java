@@ -9,6 +9,7 @@ import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,50 @@ class CheckOwnTest {
                     .findFirst()
                     .map(event -> Finding.broken("somebody has waited", event.atNanos()))
                     .orElse(Finding.held("nobody has"));
+        }
+    }
+
+    /** A client opens its account, and pays into it; the fourth payment of each is made twice. */
+    static final class PaysTwice implements Workload {
+        @Override
+        public List<String> schema() {
+            return List.of("CREATE TABLE accounts (id INT8 PRIMARY KEY, amount INT8)");
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return number == 0
+                    ? ClientOperation.write(
+                            "open", "INSERT INTO accounts VALUES ($1, 0)", List.of(client), client)
+                    : ClientOperation.write(
+                            "pay",
+                            "UPDATE accounts SET amount = amount + $2 WHERE id = $1",
+                            List.of(client, number == 4 ? 2 : 1),
+                            client);
+        }
+
+        @Override
+        public List<ClientOperation> finalReads() {
+            return List.of(ClientOperation.read(
+                    "all",
+                    "SELECT amount FROM accounts",
+                    List.of(),
+                    "",
+                    rows -> rows.stream().mapToLong(row -> (Long) row.get(0)).sum()));
+        }
+    }
+
+    static final class PaidOnce implements HistoryChecker {
+        @Override
+        public Finding check(List<HistoryEvent> history) {
+            long paid = history.stream()
+                    .filter(event ->
+                            event.f().equals("pay") && event.type() == HistoryEvent.Type.OK)
+                    .count();
+            HistoryEvent last = history.get(history.size() - 1);
+            return last.value().equals(paid)
+                    ? Finding.held("all is there")
+                    : Finding.broken(last.value() + " after " + paid + " payments", last.atNanos());
         }
     }
 
@@ -132,6 +177,20 @@ class CheckOwnTest {
                         "--floor=served=0"))
                 .isEqualTo(3);
         assertThat(gate.out()).contains("canary: no check reads the history of");
+    }
+
+    /** One payment alone finds no account, and fails whether or not the bug is mended. */
+    @Test
+    @Tag("slow")
+    void shrinking_keeps_what_an_operation_needs(@TempDir Path folder) throws Exception {
+        Path run = failed(file(folder, PaysTwice.class, expecting(PaidOnce.class)));
+        Path small = folder.resolve("small.yaml");
+        Session shrink =
+                new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        shrink.run("shrink", run.toString(), "-o", small.toString());
+
+        assertThat(small).as(shrink.out() + shrink.err()).content().contains("5 after 4 payments");
     }
 
     @Test

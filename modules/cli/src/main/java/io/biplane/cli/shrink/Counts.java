@@ -63,9 +63,10 @@ final class Counts {
         return counts;
     }
 
-    /** Clients of each load. */
+    /** Clients of each load whose operations may be dealt anew. */
     static List<Count> ofLoads(Tree file, Scenario scenario) {
         return scenario.loads().stream()
+                .filter(load -> !Size.isInOrder(load))
                 .map(load -> new Count(
                         1,
                         load.clients(),

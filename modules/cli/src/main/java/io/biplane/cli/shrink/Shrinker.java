@@ -295,15 +295,17 @@ final class Shrinker {
     private void details(Baseline baseline) {
         Tree whole = best;
         long nodeCount = nodeCount(scenario());
+        long operationCount = Size.of(scenario()).operations();
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = Cuts.details(whole).stream()
                 .filter(path -> !needed.contains(path))
                 .filter(path -> !isPremise(path))
                 // What is usual may be harsher, and break a bound by itself.
                 .filter(path -> !baseline.isOfBound() || Cuts.isBystander(path))
-                // The usual number may be larger.
+                // The usual number may be larger, and so may a load without its end.
                 .filter(path -> judge.read(text(Overlay.without(whole, path)))
                         .filter(less -> nodeCount(less) <= nodeCount)
+                        .filter(less -> Size.of(less).operations() <= operationCount)
                         .isPresent())
                 .toList();
         leaveOut(removable, kept -> {
@@ -391,7 +393,7 @@ final class Shrinker {
         for (LoadSpec load : scenario().loads()) {
             Tree whole = best;
             List<Operation> all = Size.operations(load, scenario().horizonNanos());
-            leaveOut(all, kept -> Cuts.only(whole, load.name(), kept));
+            leaveOut(all, kept -> Cuts.only(whole, load.name(), Size.withNeeded(load, all, kept)));
         }
     }
 

@@ -114,8 +114,8 @@ public final class Shrinker {
     }
 
     /**
-     * An operation of a user's may need one before it, as a {@code SET}. Without that it fails as
-     * it did by a fault, and for another reason.
+     * An operation of a user's may need one of another client. Without that it fails as it did by a
+     * fault, and for another reason.
      */
     private boolean needsNoStepAnyMore(Smallest before) {
         return !before.course().steps().isEmpty()
@@ -198,7 +198,10 @@ public final class Shrinker {
             Part part = best.part();
             // Without any a load would not be there, nor its tables, which the test may need.
             List<Operation> none = List.of(Size.afterLast(load));
-            leaveOut(all, some -> part.with(load.name(), some.isEmpty() ? none : some));
+            leaveOut(
+                    all,
+                    some -> part.with(
+                            load.name(), some.isEmpty() ? none : Size.withNeeded(load, all, some)));
         }
     }
 

@@ -89,6 +89,16 @@ public record OwnClass<T>(String name, Class<T> kind) {
         return new OwnClass<>(name, Workload.class);
     }
 
+    /** Whether a workload's class, which was found to be fit, is {@link Workload.Independent}. */
+    public static boolean isIndependent(String name) {
+        try {
+            return Workload.Independent.class.isAssignableFrom(
+                    workload(name).constructor().getDeclaringClass());
+        } catch (Unfit unfit) {
+            throw new IllegalArgumentException(unfit.getMessage() + ": " + unfit.remedy, unfit);
+        }
+    }
+
     /** What the clients of a load do, whose class was found to be fit. */
     public static Workload workloadOf(String name) {
         try {

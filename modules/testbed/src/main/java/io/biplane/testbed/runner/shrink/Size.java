@@ -3,16 +3,20 @@ package io.biplane.testbed.runner.shrink;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.runner.Translation;
+import io.biplane.testbed.runner.own.OwnClass;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -76,13 +80,38 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
         return due;
     }
 
+    /** Whether an operation of a load may need those that its client sent before. */
+    public static boolean isInOrder(LoadSpec load) {
+        return load.workload() instanceof WorkloadSpec.Own own
+                && !OwnClass.isIndependent(own.className());
+    }
+
+    /** Some of the operations that are due, with those that they may need. */
+    public static List<Operation> withNeeded(
+            LoadSpec load, List<Operation> due, List<Operation> some) {
+        if (!isInOrder(load)) {
+            return some;
+        }
+        Map<Integer, Long> last = new TreeMap<>();
+        some.forEach(one -> last.merge(one.client(), one.number(), Math::max));
+        return due.stream()
+                .filter(one -> one.number() <= last.getOrDefault(one.client(), 0L))
+                .toList();
+    }
+
     /**
-     * About one of so many operations, even over time and over clients.
+     * About one of so many operations, even over time and over clients; of a load {@link #isInOrder
+     * in order}, all of one of so many clients.
      *
      * @param due in the order they are due, which goes round the clients
      * @param every 1 or more
      */
     public static List<Operation> sample(LoadSpec load, List<Operation> due, int every) {
+        if (isInOrder(load)) {
+            return due.stream()
+                    .filter(one -> (one.client() - due.get(0).client()) % every == 0)
+                    .toList();
+        }
         int stride = IntStream.iterate(every, next -> next + 1)
                 .filter(next -> BigInteger.valueOf(next)
                         .gcd(BigInteger.valueOf(load.clients()))
