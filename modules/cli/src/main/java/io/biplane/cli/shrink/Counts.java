@@ -63,10 +63,10 @@ final class Counts {
         return counts;
     }
 
-    /** Clients of each load whose operations may be dealt anew. */
+    /** Clients of each load whose operations may be dealt anew, or are not dealt at all. */
     static List<Count> ofLoads(Tree file, Scenario scenario) {
         return scenario.loads().stream()
-                .filter(load -> !Size.isInOrder(load))
+                .filter(load -> Size.isClosed(load) || !Size.isInOrder(load))
                 .map(load -> new Count(
                         1,
                         load.clients(),

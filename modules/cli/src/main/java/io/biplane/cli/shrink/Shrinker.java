@@ -393,7 +393,12 @@ final class Shrinker {
         for (LoadSpec load : scenario().loads()) {
             Tree whole = best;
             List<Operation> all = Size.operations(load, scenario().horizonNanos());
-            leaveOut(all, kept -> Cuts.only(whole, load.name(), Size.withNeeded(load, all, kept)));
+            DeltaDebugging.fewest(
+                    all,
+                    Size.isInOrder(load),
+                    parts -> firstOf(parts.stream()
+                            .map(kept -> Cuts.only(whole, load.name(), kept))
+                            .toList()));
         }
     }
 

@@ -198,10 +198,12 @@ public final class Shrinker {
             Part part = best.part();
             // Without any a load would not be there, nor its tables, which the test may need.
             List<Operation> none = List.of(Size.afterLast(load));
-            leaveOut(
+            DeltaDebugging.fewest(
                     all,
-                    some -> part.with(
-                            load.name(), some.isEmpty() ? none : Size.withNeeded(load, all, some)));
+                    Size.isInOrder(load),
+                    parts -> firstOf(parts.stream()
+                            .map(some -> part.with(load.name(), some.isEmpty() ? none : some))
+                            .toList()));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.testbed.runner.shrink;
 
+import io.biplane.testbed.runner.shrink.Size.Operation;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -45,6 +47,46 @@ public final class DeltaDebugging {
             }
         }
         return left;
+    }
+
+    /**
+     * The operations that are left of those that are due.
+     *
+     * @param isInOrder whether a client keeps all before its last one: then whole clients go, and
+     *     each other stops as soon as bisection finds that it may
+     */
+    public static List<Operation> fewest(
+            List<Operation> due, boolean isInOrder, Oracle<Operation> oracle) {
+        if (!isInOrder) {
+            return smallest(due, oracle);
+        }
+        List<Integer> clients = smallest(
+                due.stream().map(Operation::client).distinct().toList(),
+                parts -> oracle.firstFailing(
+                        parts.stream().map(part -> of(part, due)).toList()));
+        List<Operation> left = of(clients, due);
+        for (int client : clients) {
+            List<Operation> own = of(List.of(client), due);
+            int enough = own.size();
+            for (int least = 1; least < enough; ) {
+                int tried = (least + enough) / 2;
+                long firstGone = own.get(tried).number();
+                List<Operation> fewer = left.stream()
+                        .filter(one -> one.client() != client || one.number() < firstGone)
+                        .toList();
+                if (oracle.firstFailing(List.of(fewer)).isPresent()) {
+                    left = fewer;
+                    enough = tried;
+                } else {
+                    least = tried + 1;
+                }
+            }
+        }
+        return left;
+    }
+
+    private static List<Operation> of(List<Integer> clients, List<Operation> due) {
+        return due.stream().filter(one -> clients.contains(one.client())).toList();
     }
 
     /** Each of so many parts alone, then all but each; of two parts the one is the other's rest. */

@@ -15,8 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -84,19 +82,6 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
     public static boolean isInOrder(LoadSpec load) {
         return load.workload() instanceof WorkloadSpec.Own own
                 && !OwnClass.isIndependent(own.className());
-    }
-
-    /** Some of the operations that are due, with those that they may need. */
-    public static List<Operation> withNeeded(
-            LoadSpec load, List<Operation> due, List<Operation> some) {
-        if (!isInOrder(load)) {
-            return some;
-        }
-        Map<Integer, Long> last = new TreeMap<>();
-        some.forEach(one -> last.merge(one.client(), one.number(), Math::max));
-        return due.stream()
-                .filter(one -> one.number() <= last.getOrDefault(one.client(), 0L))
-                .toList();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.testbed.runner.shrink.Size.Operation;
 
 import org.junit.jupiter.api.Test;
 
@@ -70,5 +71,24 @@ class DeltaDebuggingTest {
 
         assertThat(smallest(all, part -> part.contains(2_987), tried)).containsExactly(2_987);
         assertThat(tried[0]).isLessThan(30);
+    }
+
+    @Test
+    void clients_in_order_go_whole_or_stop_sooner() {
+        List<Operation> due = IntStream.range(0, 48)
+                .mapToObj(turn -> new Operation(turn % 4 + 1, turn / 4 + 1))
+                .toList();
+        List<Operation> needed = List.of(new Operation(1, 1), new Operation(3, 3));
+        DeltaDebugging.Oracle<Operation> oracle = parts -> IntStream.range(0, parts.size())
+                .filter(i -> parts.get(i).containsAll(needed))
+                .findFirst();
+
+        assertThat(DeltaDebugging.fewest(due, false, oracle)).isEqualTo(needed);
+        assertThat(DeltaDebugging.fewest(due, true, oracle))
+                .containsExactly(
+                        new Operation(1, 1),
+                        new Operation(3, 1),
+                        new Operation(3, 2),
+                        new Operation(3, 3));
     }
 }
