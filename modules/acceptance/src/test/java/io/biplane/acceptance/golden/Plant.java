@@ -11,17 +11,11 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.node.health.Health;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
-import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.VariantResult;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -51,12 +45,7 @@ record Plant(long atNanos, String what) {
         return new Plant(seconds * 1_000_000_000L, words[1]);
     }
 
-    /** An observer that plants these on the way. */
-    static RunObserver planting(List<Plant> plants, RunObserver observer) {
-        return plants.isEmpty() ? observer : new Planter(observer, plants);
-    }
-
-    private void into(Simulation simulation) {
+    void into(Simulation simulation) {
         switch (what) {
             case "lose_syncs" ->
                 simulation.hosts().forEach(host -> host.begin(new HostFault.LostSyncs()));
@@ -101,60 +90,5 @@ record Plant(long atNanos, String what) {
 
     private static void change(Simulation simulation, StateChange change) {
         simulation.trace().stateChanged(simulation.nowNanos(), "n1", change);
-    }
-
-    /** Plants when the time has come, and passes everything on. */
-    private static final class Planter implements RunObserver {
-        private final RunObserver observer;
-        private final List<Plant> left;
-        private Simulation simulation;
-
-        Planter(RunObserver observer, List<Plant> plants) {
-            this.observer = observer;
-            this.left = new ArrayList<>(plants);
-        }
-
-        @Override
-        public void simulationMade(Scenario scenario, Simulation made) {
-            simulation = made;
-        }
-
-        @Override
-        public void progress(Scenario scenario, long atNanos) {
-            left.stream().filter(plant -> plant.atNanos == atNanos).forEach(plant -> {
-                observer.note(atNanos, "planted: " + plant.what);
-                plant.into(simulation);
-            });
-        }
-
-        @Override
-        public void variantStarted(Scenario scenario) {
-            observer.variantStarted(scenario);
-        }
-
-        @Override
-        public void stepFired(FaultWindow window) {
-            observer.stepFired(window);
-        }
-
-        @Override
-        public void stepCompleted(FaultWindow window) {
-            observer.stepCompleted(window);
-        }
-
-        @Override
-        public void note(long atNanos, String text) {
-            observer.note(atNanos, text);
-        }
-
-        @Override
-        public void change(long atNanos, String host, StateChange change) {
-            observer.change(atNanos, host, change);
-        }
-
-        @Override
-        public void variantEnded(VariantResult result) {
-            observer.variantEnded(result);
-        }
     }
 }

@@ -28,12 +28,11 @@ final class RunPlayer {
         List<String> shown = file.directives("show").stream()
                 .flatMap(kinds -> List.of(kinds.split(" +")).stream())
                 .toList();
-        StepLog log = new StepLog(shown, file.head().contains("explain"), file.scenarioText());
         List<Plant> plants = file.directives("plant").stream().map(Plant::parse).toList();
+        StepLog log =
+                new StepLog(shown, file.head().contains("explain"), file.scenarioText(), plants);
         try {
-            RunVerdict verdict = new BiplaneEngine(true)
-                    .run(request, Plant.planting(plants, log))
-                    .verdict();
+            RunVerdict verdict = new BiplaneEngine(true).run(request, log).verdict();
             log.end(ending(verdict));
         } catch (RunCrashed crash) {
             log.end((crash.kind() == CheckResult.Kind.CRASH

@@ -1,5 +1,6 @@
 package io.biplane.acceptance.golden;
 
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Cause;
@@ -17,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes down what a run does, as golden files have it. */
+/** Writes down what a run does, as golden files have it, and plants what they name. */
 final class StepLog implements RunObserver {
     /** Checked in every run; told when they are not held, or when the file names them. */
     private static final Set<String> DEFAULT_CHECKS =
@@ -29,6 +30,9 @@ final class StepLog implements RunObserver {
     /** What is put right behind it, for the final reads, is no part of the run. */
     private long horizonNanos;
 
+    private final List<Plant> plants;
+    private Simulation simulation;
+
     private final StringBuilder text = new StringBuilder();
 
     /**
@@ -38,7 +42,8 @@ final class StepLog implements RunObserver {
      * @param isExplaining whether causes are told
      * @param scenario text of the file
      */
-    StepLog(List<String> shownKinds, boolean isExplaining, String scenario) {
+    StepLog(List<String> shownKinds, boolean isExplaining, String scenario, List<Plant> plants) {
+        this.plants = List.copyOf(plants);
         this.isExplaining = isExplaining;
         this.shownKinds = List.copyOf(shownKinds);
         this.scenario = scenario;
@@ -49,6 +54,21 @@ final class StepLog implements RunObserver {
         horizonNanos = scenario.horizonNanos();
         if (!scenario.variant().label().isEmpty()) {
             text.append("variant ").append(scenario.variant().label()).append('\n');
+        }
+    }
+
+    @Override
+    public void simulationMade(Scenario scenario, Simulation made) {
+        simulation = made;
+    }
+
+    @Override
+    public void progress(Scenario scenario, long atNanos) {
+        for (Plant plant : plants) {
+            if (plant.atNanos() == atNanos) {
+                note(atNanos, "planted: " + plant.what());
+                plant.into(simulation);
+            }
         }
     }
 
