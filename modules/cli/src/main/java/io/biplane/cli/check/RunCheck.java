@@ -68,7 +68,9 @@ public final class RunCheck {
             throws IOException {
         String label = scenario.variant().label();
         Path folder = RunDirectory.filesOf(source, scenario);
-        List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY));
+        boolean hasOwnChecker = scenario.expectations().always().stream()
+                .anyMatch(check -> check.ownClass().isPresent());
+        List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY), hasOwnChecker);
         List<Finding> all = new ArrayList<>();
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
@@ -110,14 +112,17 @@ public final class RunCheck {
         return value == Nil.NIL ? null : value;
     }
 
-    private static List<HistoryEvent> read(Path file) throws IOException {
+    /**
+     * @param withDues they take a second reading, and only a checker of the user's asks for them
+     */
+    private static List<HistoryEvent> read(Path file, boolean withDues) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw CommandFailure.usage("there is no history " + file);
         }
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             List<Event> events = new ArrayList<>();
             List<HistoryEvent> history = new ArrayList<>();
-            Map<Long, Long> dues = dues(file);
+            Map<Long, Long> dues = withDues ? dues(file) : Map.of();
             new HistoryReader().forEach(reader, (event, line) -> {
                 events.add(event);
                 history.add(event(event, dues.getOrDefault(line, event.atNanos())));
