@@ -111,7 +111,7 @@ final class MachineReasons {
 
     /** No SQL server is started before each actor of the last one has stopped. */
     private Optional<Cause> keepingDown(Trouble lost, Step step) {
-        String own = ".*virtual-clusters(/" + Pattern.quote(lost.serverAtHome()) + "(/.*)?)?";
+        String own = ".*virtual-clusters(/" + Pattern.quote(lost.virtualCluster()) + "(/.*)?)?";
         return FaultWindows.gravest(
                         new FaultWindows(troubles.steps())
                                 .naming(lost.host(), FaultWindow.Subject.ACTOR)

@@ -162,9 +162,9 @@ public final class RunFacts {
         for (Trouble other : List.copyOf(open.values())) {
             if (other.kind() == Kind.SERVICE
                     && SimClusters.nameIn(other.host()).equals(SimClusters.nameIn(host))
-                    && stoppedServers.contains(other.host() + " " + other.serverAtHome())
+                    && stoppedServers.contains(other.host() + " " + other.virtualCluster())
                     && !lacked.add(other.server())) {
-                miss(other.fromNanos(), host, other.serverAtHome(), Kind.SERVICE, STOPPED);
+                miss(other.fromNanos(), host, other.virtualCluster(), Kind.SERVICE, STOPPED);
             }
         }
     }

@@ -20,8 +20,8 @@ record Trouble(
         return !server.isEmpty();
     }
 
-    /** As the virtual cluster of {@link #server} is called within its cluster. */
-    String serverAtHome() {
+    /** Of {@link #server}, without its cluster's name. */
+    String virtualCluster() {
         return server.substring(server.lastIndexOf('.') + 1);
     }
 
