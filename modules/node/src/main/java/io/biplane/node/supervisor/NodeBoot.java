@@ -1,5 +1,8 @@
 package io.biplane.node.supervisor;
 
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.SortedMap;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -35,8 +38,15 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
      *
      * @param seat who it is
      * @param plan how the cluster begins
+     * @param settings those of the plan's rows that were configured, canonical and by name. They
+     *     count before any range can be read: a first leader keeps for its term what it did by
+     *     the defaults.
      */
-    public record Founder(ClusterSeat seat, BootstrapPlan plan) implements Origin {
+    public record Founder(ClusterSeat seat, BootstrapPlan plan, SortedMap<String, String> settings) implements Origin {
+        public Founder {
+            settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        }
+
         /**
          * A founder of a cluster.
          *
@@ -49,7 +59,7 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
                 NodeId node,
                 ClusterVersion version,
                 BootstrapPlan plan,
-                List<NodeDescriptor> nodes) {
+                List<NodeDescriptor> nodes, SortedMap<String, String> settings) {
             return new Founder(
                     new ClusterSeat(
                             cluster,
@@ -58,7 +68,7 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
                             plan.rangeOf(Keyspace.META.start()),
                             lastTenant(plan),
                             nodes),
-                    plan);
+                    plan, settings);
         }
     }
 
@@ -89,6 +99,11 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
             ReplicaSettings settings,
             ReplicaObserver observer,
             Latency loading) {}
+
+    /** The cluster settings that it knows before it has read any. */
+    SortedMap<String, String> firstSettings() {
+        return origin instanceof Founder founder ? founder.settings() : Collections.emptySortedMap();
+    }
 
     /** Its share of how the cluster began. */
     BootstrapPlan plan() {

@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import java.util.SortedMap;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
@@ -32,6 +33,9 @@ final class NodeMetadata {
     private static final int FORMAT = 1;
 
     private final Disk disk;
+
+    /** The settings that count until the disk has a copy of the control state. */
+    private final SortedMap<String, String> firstSettings;
     /** Which cluster the node belongs to and its id there; empty until it has joined. */
     private Optional<ClusterSeat> seat;
     /** What it has promised to work by; empty: that of its seat. Never falls. */
@@ -39,16 +43,17 @@ final class NodeMetadata {
     /** Its last copy of the control state; empty: that of a new cluster. */
     private Optional<ControlState> control;
 
-    private NodeMetadata(Disk disk) {
+    private NodeMetadata(Disk disk, SortedMap<String, String> firstSettings) {
         this.disk = disk;
+        this.firstSettings = firstSettings;
         this.seat = disk.records().read(SEAT).map(ClusterSeat::read);
         this.version = disk.records().read(VERSION).map(NodeMetadata::readVersion);
         this.control = disk.records().read(CONTROL).map(ControlStateCodec::decode);
     }
 
     /** What the disk has. */
-    static NodeMetadata open(Disk disk) {
-        return new NodeMetadata(disk);
+    static NodeMetadata open(Disk disk, SortedMap<String, String> firstSettings) {
+        return new NodeMetadata(disk, firstSettings);
     }
 
     private static ClusterVersion readVersion(byte[] bytes) {
@@ -102,7 +107,7 @@ final class NodeMetadata {
     }
 
     ControlState control() {
-        return control.orElseGet(() -> ControlState.initial(seat.orElseThrow().version()));
+        return control.orElseGet(() -> ControlState.initial(seat.orElseThrow().version(), firstSettings));
     }
 
     /**

@@ -120,7 +120,7 @@ public final class SystemClusterSupervisor {
             HostServices services,
             ActorContext<Command> context,
             TimerScheduler<Command> timers) {
-        NodeMetadata memory = NodeMetadata.open(services.disk());
+        NodeMetadata memory = NodeMetadata.open(services.disk(), boot.firstSettings());
         Supplier<Behavior<Command>> begin = () -> begin(boot, services, memory, context, timers);
         if (memory.seat().isEmpty()) {
             return Joining.create(boot, services, memory, context, begin);

@@ -46,11 +46,15 @@ public record ControlState(
         overrides = Collections.unmodifiableSortedMap(copy);
     }
 
-    /** What a node knows that has not read anything yet. */
-    public static ControlState initial(ClusterVersion version) {
+    /**
+     * What a node knows that has not read anything yet.
+     *
+     * @param known canonical values of the system's settings by name, if it was told any
+     */
+    public static ControlState initial(ClusterVersion version, SortedMap<String, String> known) {
         TreeMap<TenantId, TenantRecord> tenants = new TreeMap<>();
         tenants.put(TenantId.SYSTEM, TenantRecord.SYSTEM);
-        TreeMap<String, String> settings = new TreeMap<>();
+        TreeMap<String, String> settings = new TreeMap<>(known);
         settings.put(SettingNames.VERSION, version.toString());
         return new ControlState(tenants, settings, new TreeMap<>());
     }

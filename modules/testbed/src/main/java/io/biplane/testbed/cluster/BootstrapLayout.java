@@ -1,5 +1,6 @@
 package io.biplane.testbed.cluster;
 
+import java.util.SortedMap;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -214,12 +215,17 @@ final class BootstrapLayout {
         builder.row(
                 SystemTables.setting(tenant.id(), SettingNames.VERSION),
                 RowCodec.encode(version.toString()));
+        canonical(settings).forEach((name, value) -> builder.row(SystemTables.setting(tenant.id(), name), RowCodec.encode(value)));
+    }
+
+    /** By name; of two values the later counts. */
+    private static SortedMap<String, String> canonical(List<SettingAssignment> settings) {
+        SortedMap<String, String> values = new TreeMap<>();
         for (SettingAssignment setting : settings) {
             SettingDefinition definition = SettingsRegistry.instance().require(setting.name());
-            builder.row(
-                    SystemTables.setting(tenant.id(), definition.name()),
-                    RowCodec.encode(definition.canonical(setting.value())));
+            values.put(definition.name(), definition.canonical(setting.value()));
         }
+        return values;
     }
 
     /**
@@ -236,7 +242,12 @@ final class BootstrapLayout {
                     new SettingAssignment(SettingNames.DEFAULT_TARGET, first.orElse("system")));
             settings.add(new SettingAssignment(SettingNames.RANGEFEED, "true"));
         }
-        settings.addAll(config.settings());
+        settings.addAll(configuredSettings(config));
+        return settings;
+    }
+
+    private static List<SettingAssignment> configuredSettings(ClusterConfig config) {
+        List<SettingAssignment> settings = new ArrayList<>(config.settings());
         if (!config.virtualized()) {
             // The loads shall meet the same settings as in the experiment, but for the hold of a
             // version that is none here.
@@ -256,7 +267,7 @@ final class BootstrapLayout {
     static NodeBoot.Founder founder(
             ClusterConfig config, ClusterId cluster, BootstrapPlan plan, NodeConfig node) {
         return NodeBoot.Founder.of(
-                cluster, new NodeId(node.number()), config.version(), plan, descriptors(config));
+                cluster, new NodeId(node.number()), config.version(), plan, descriptors(config), canonical(configuredSettings(config)));
     }
 
     static NodeBoot boot(
