@@ -108,6 +108,22 @@ class ExplainTest {
         }
     }
 
+    /** It was told as down while it voted. */
+    @Test
+    void when_aNodeIsOnItsWayBack_then_itIsToldAsStarting() throws Exception {
+        Path scenario = Files.writeString(
+                folder.resolve("back.yaml"),
+                CUT.replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n2, for: 1s"),
+                StandardCharsets.UTF_8);
+        Path store = folder.resolve("back");
+        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
+        Session session = new Session();
+
+        session.run("explain", store.resolve("latest").toString(), "--at", "2100ms");
+
+        assertThat(session.out()).contains("n2 is STARTING, since 2.000 s");
+    }
+
     @Test
     void when_aSchemaChangeWaitsForADeadNode_then_theInstantAndThePageSayWhoseLeaseItIs()
             throws Exception {

@@ -69,6 +69,10 @@ class RunTest {
         Session replay = session();
         assertThat(replay.run("replay", run.toString(), "-q")).as(replay.err()).isEqualTo(0);
         assertThat(replay.err()).contains("the trace equals the recorded one");
+        // The file may have been changed since.
+        assertThat(replay.out())
+                .containsPattern("replay  biplane replay \\S+/"
+                        + folder.resolve("store/latest").toRealPath().getFileName() + "\n");
 
         String line = Files.readString(run.resolve("replay.txt"));
         Files.writeString(run.resolve("replay.txt"), line.replaceAll("trace=.", "trace=g"));

@@ -145,7 +145,7 @@ final class ReplayCommand implements Callable<Integer> {
         Checkpoints recorded = checkpoints();
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags, true);
         try {
-            RunResult result = runner.run(past.file(), past.line().overrides());
+            RunResult result = runner.run(past);
             return compare(
                     past.line(),
                     result,

@@ -31,6 +31,7 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Runs one scenario file: makes its folder, prints, and has the reports written. */
 final class ScenarioRunner {
@@ -82,10 +84,27 @@ final class ScenarioRunner {
      * @throws RunCrashed of a divergence
      */
     RunResult run(ScenarioFile file, List<String> again) {
+        return run(file, again, (header, folder) -> header.replayCommand());
+    }
+
+    /** Runs the scenario that a folder has kept; its file may say something else by now. */
+    RunResult run(RunDirectory past) {
+        return run(
+                past.file(),
+                past.line().overrides(),
+                (header, folder) ->
+                        "biplane replay " + ShellWord.of(folder.path().toString()));
+    }
+
+    private RunResult run(
+            ScenarioFile file,
+            List<String> again,
+            BiFunction<RunHeader, RunFolder, String> replay) {
         try (Interruption.Polling polling = environment.interruption().poll()) {
             RunHeader header = header(file, again);
             flags.messages().stepOf(header.first());
-            return runIn(newFolder(file), header, file);
+            RunFolder folder = newFolder(file);
+            return runIn(folder, header, file, replay.apply(header, folder));
         } catch (IOException unwritable) {
             throw CommandFailure.of(
                     "cannot write results to " + flags.store(environment), unwritable);
@@ -113,7 +132,7 @@ final class ScenarioRunner {
         return new RunHeader(file.scenarios(file.seed()), file.file(), buildId, again);
     }
 
-    private RunResult runIn(RunFolder folder, RunHeader header, ScenarioFile file)
+    private RunResult runIn(RunFolder folder, RunHeader header, ScenarioFile file, String replay)
             throws IOException {
         environment.timings().enter(Timings.Phase.BOOT);
         folder.write(RunDirectory.SCENARIO, file.expanded(file.seed()));
@@ -141,18 +160,19 @@ final class ScenarioRunner {
             String words = words(crash, header, folder);
             result = crash.result(header)
                     .orElseThrow(() -> new CommandFailure(ExitCode.INTERNAL, words));
-            end(result, folder, console, startedAt);
+            end(result, folder, console, replay, startedAt);
             if (crash.kind() == CheckResult.Kind.CRASH) {
                 environment.out().flush();
                 environment.err().print("biplane: " + Visible.lines(words) + "\n");
             }
             return result;
         }
-        end(result, folder, console, startedAt);
+        end(result, folder, console, replay, startedAt);
         return result;
     }
 
-    private void end(RunResult result, RunFolder folder, LiveConsole console, long startedAt)
+    private void end(
+            RunResult result, RunFolder folder, LiveConsole console, String replay, long startedAt)
             throws IOException {
         long wallNanos = environment.nanos().getAsLong() - startedAt;
         environment.timings().enter(Timings.Phase.REPORTS);
@@ -161,7 +181,7 @@ final class ScenarioRunner {
         folder.log(
                 environment.now().get(), result.verdict() + " in " + wallNanos / 1_000_000 + " ms");
         folder.complete(environment.now().get());
-        print(result, folder, console, wallNanos);
+        print(result, folder, console, replay, wallNanos);
     }
 
     private RunResult simulate(RunFolder folder, RunHeader header, RunObserver observer)
@@ -212,7 +232,12 @@ final class ScenarioRunner {
         WritingThreads.write(ReportWriter.installed(), result, folder.path());
     }
 
-    private void print(RunResult result, RunFolder folder, LiveConsole console, long wallNanos) {
+    private void print(
+            RunResult result,
+            RunFolder folder,
+            LiveConsole console,
+            String replay,
+            long wallNanos) {
         Path results = folder.path().resolve(RESULTS);
         if (flags.isJson()) {
             if (Files.isRegularFile(results)) {
@@ -223,7 +248,7 @@ final class ScenarioRunner {
         if (!flags.hasJsonRows()) {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
-            summary.end(result, report(folder), wallNanos);
+            summary.end(result, report(folder), replay, wallNanos);
             if (result.stops().contains(CheckResult.Kind.INVARIANT)) {
                 console.line("  explain biplane explain " + folder.path());
             }

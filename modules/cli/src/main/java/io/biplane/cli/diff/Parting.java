@@ -5,6 +5,7 @@ import io.biplane.report.console.TraceLine;
 import io.biplane.testbed.observe.MessageText;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -71,20 +72,26 @@ record Parting(String label, long sameCount, List<Event> before, Branch first, B
                 return new Branch(name, List.of(), List.of(), Optional.empty(), ending);
             }
             Seen first = events.get(0);
-            String likeness = likeness(first.event());
+            String likeness = likeness(first, course.recent().firstEffects(Read::likeness));
+            Map<Long, String> effects = other.course.recent().firstEffects(Read::likeness);
             return new Branch(
                     name,
                     events.stream().map(seen -> event(seen, zeroNanos)).toList(),
                     course.recent().causesOf(first, CAUSES_MAX).stream()
                             .map(seen -> event(seen, zeroNanos))
                             .toList(),
-                    other.between(partedAt, Long.MAX_VALUE, zeroNanos).stream()
-                            .filter(event -> likeness(event.event()).equals(likeness))
-                            .findFirst(),
+                    other.course.recent().between(partedAt, Long.MAX_VALUE).stream()
+                            .filter(seen -> likeness(seen, effects).equals(likeness))
+                            .findFirst()
+                            .map(seen -> event(seen, zeroNanos)),
                     ending);
         }
 
         /** Equal for events of which one could be the other at another time. */
+        private static String likeness(Seen seen, Map<Long, String> firstEffects) {
+            return likeness(seen.event()) + " " + firstEffects.getOrDefault(seen.number(), "");
+        }
+
         private static String likeness(TraceEvent event) {
             String text = event instanceof TraceEvent.PacketVerdict packet
                     ? packet.to() + " " + packet.arrives() + " " + MessageText.of(packet.message())

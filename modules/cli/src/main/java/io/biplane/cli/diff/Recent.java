@@ -2,12 +2,16 @@ package io.biplane.cli.diff;
 
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.testbed.observe.MessageText;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The latest events of a run, and what led to each. */
@@ -93,6 +97,34 @@ final class Recent {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * What each {@link Seen#isBlank blank} event did first, by its number: the next event of its
+     * step in those words, else a message that it put into a mailbox.
+     */
+    Map<Long, String> firstEffects(Function<TraceEvent, String> words) {
+        Map<Long, String> effects = new TreeMap<>();
+        Seen before = null;
+        for (Seen seen : events) {
+            if (before != null
+                    && before.isBlank()
+                    && before.step() == seen.step()
+                    && !seen.isImpulse()) {
+                effects.put(before.number(), words.apply(seen.event()));
+            }
+            before = seen;
+        }
+        for (Seen.Queued sent : queued) {
+            sent.impulse()
+                    .filter(Seen::isBlank)
+                    .ifPresent(blank -> effects.computeIfAbsent(
+                            blank.number(),
+                            number ->
+                                    sent.actor().hostName() + " " + sent.actor().actorPath() + " "
+                                            + MessageText.of(sent.message())));
+        }
+        return effects;
     }
 
     /** What led to an event, the nearest first. */

@@ -21,6 +21,11 @@ record Seen(long number, long step, TraceEvent event) {
                 || event instanceof TraceEvent.OutsideInput;
     }
 
+    /** Whether only what it leads to tells it from others: a timer, or a step of the scenario. */
+    boolean isBlank() {
+        return event instanceof TraceEvent.TimerFired || event instanceof TraceEvent.Controlled;
+    }
+
     /** Whether it can put a message into a mailbox of a host; to others a host sends packets. */
     boolean mayReach(String host) {
         return event instanceof TraceEvent.Controlled

@@ -269,4 +269,21 @@ class DiffTest {
         mirrored.run("diff", "" + file("one.yaml", SMALL.replace("2s", "200ms")), file);
         assertThat(mirrored.out()).contains("keys=6", "clients=1");
     }
+
+    /** Any step of the other run was taken for it, and so was any timer of a machine. */
+    @Test
+    void a_step_is_looked_for_in_the_other_run_by_what_it_does() throws Exception {
+        String steps =
+                "timeline: [{ at: %s, pause: n2, for: 10ms }, { at: 1100ms, pause: n3, for: 10ms }]";
+        Session session = session();
+
+        assertThat(session.run(
+                        "diff",
+                        "" + file("early.yaml", SMALL + steps.formatted("1s")),
+                        "" + file("late.yaml", SMALL + steps.formatted("1200ms")),
+                        "--seed",
+                        "1"))
+                .isEqualTo(1);
+        assertThat(session.out()).contains("the other run has it 200.000000ms later");
+    }
 }

@@ -100,6 +100,23 @@ class PictureTest {
         assertThat(Path.of(run, "explained.html")).as("made again").hasContent(page);
     }
 
+    /** It read as if a loss of power alone had broken Raft. */
+    @Test
+    void a_fault_that_has_harmed_a_disk_is_drawn_though_it_is_long_over() throws Exception {
+        String run = runWhole(REAL, 1, """
+                scenario: a disk forgets
+                seed: 1
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s, read_percent: 20, timeout: 1s } }
+                budget: { safety_only: true }
+                timeline: [{ at: 1s, lost_sync: n1, for: 2s }, { at: 2s, power_off: n1, for: 1s }]
+                horizon: 6s
+                expect: { always: [no_lost_writes(kv)] }
+                """);
+
+        assertThat(picture(REAL, run)).contains("─── lost_sync n1", "─── power_off n1");
+    }
+
     /** Disks that say a write is durable and keep none, without a step that announces it. */
     private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
         return Planted.in((scenario, simulation) -> simulation.at(

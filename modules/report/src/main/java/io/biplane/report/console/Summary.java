@@ -75,9 +75,10 @@ public final class Summary {
      * The last lines: verdict, report, replay command.
      *
      * @param report path of the report page, if one was written
+     * @param replay what to type to get the run again
      * @param wallNanos how long the run took
      */
-    public void end(RunResult result, Optional<String> report, long wallNanos) {
+    public void end(RunResult result, Optional<String> report, String replay, long wallNanos) {
         long virtualNanos = result.variants().stream()
                 .mapToLong(variant -> variant.trace().endedAtNanos())
                 .sum();
@@ -91,7 +92,7 @@ public final class Summary {
                 Rows.time(wallNanos),
                 String.join(",", result.digests())));
         report.ifPresent(path -> line("  report  " + path));
-        line("  replay  " + result.header().replayCommand());
+        line("  replay  " + replay);
     }
 
     private void totals(VariantResult variant) {

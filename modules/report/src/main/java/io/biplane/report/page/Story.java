@@ -277,7 +277,7 @@ final class Story {
                                     + segment.detail().substring(RunRecorder.SELF_ENDED.length())
                                     + ") and stays down "
                                     + (isBack
-                                            ? "until it serves again at "
+                                            ? "until it is started again at "
                                                     + TimeAxis.seconds(segment.untilNanos())
                                             : "to the end of the run"));
                 }

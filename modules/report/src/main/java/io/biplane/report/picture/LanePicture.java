@@ -149,7 +149,8 @@ public final class LanePicture {
         }
         return switch (value) {
             case "LIVE" -> "#2f9e44";
-            case "DRAINING", "DRAINED", "SUSPECT", "SLOW", "BUSY", "AWAITED" -> "#e08e0b";
+            case "STARTING", "DRAINING", "DRAINED", "SUSPECT", "SLOW", "BUSY", "AWAITED" ->
+                "#e08e0b";
             case "UNAVAILABLE", "DEAD", "STALLED" -> "#c2255c";
             default -> "#868e96";
         };

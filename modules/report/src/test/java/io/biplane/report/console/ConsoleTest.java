@@ -110,7 +110,11 @@ class ConsoleTest {
         }
         Summary summary = new Summary(style, true, console::line);
         summary.print(result);
-        summary.end(result, Optional.of("store/latest/report.html"), 1_900_000_000L);
+        summary.end(
+                result,
+                Optional.of("store/latest/report.html"),
+                result.header().replayCommand(),
+                1_900_000_000L);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

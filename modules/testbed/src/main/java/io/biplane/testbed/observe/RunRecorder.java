@@ -300,6 +300,11 @@ public final class RunRecorder implements TraceListener {
             descriptors.down(host, at);
             String why = selfEnded.remove(host);
             nodes.begin(host, "DOWN", why == null ? "" : why, at);
+        } else if (change instanceof TestbedChange.FaultHappened fault
+                && fault.fault().equals("host.boot")
+                && nodes.isHeldBy(host, "DOWN")) {
+            // It votes, and may lead, before it serves clients.
+            nodes.begin(host, "STARTING", "", at);
         }
     }
 

@@ -48,6 +48,11 @@ public record FaultWindow(
         public Action(String verb, boolean isFault, boolean heals, Subject subject) {
             this(verb, isFault, heals, subject, STOPS);
         }
+
+        /** Whether it harms what a disk holds, and not its speed: that outlasts it. */
+        public boolean isDamage() {
+            return subject == Subject.DISK && delayNanos == 0;
+        }
     }
 
     /** What is acted on. */

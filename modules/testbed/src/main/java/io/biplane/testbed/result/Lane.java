@@ -23,7 +23,8 @@ public record Lane(Kind kind, String subject, List<Segment> segments) {
         /** Leader of a range's Raft group; detail is the term. */
         LEADER,
         /**
-         * What a node's process does; the value is LIVE, DRAINING, DOWN …; detail is its binary.
+         * What a node's process does; the value is STARTING, LIVE, DRAINING, DOWN …; detail is its
+         * binary.
          */
         NODE,
         /**

@@ -50,9 +50,11 @@ final class Steps {
                 : earlier.reversed();
     }
 
-    /** What went wrong at a moment stays so. */
+    /** What went wrong at a moment stays so, and so does what a disk has lost. */
     private long end(FaultWindow step) {
-        return step.action().isFault() && !step.lasting() ? untilNanos : step.endNanos(untilNanos);
+        boolean stays =
+                step.action().isFault() && !step.lasting() || step.action().isDamage();
+        return stays ? untilNanos : step.endNanos(untilNanos);
     }
 
     /**
