@@ -1,8 +1,5 @@
 package io.biplane.node.supervisor;
 
-import java.util.Collections;
-import java.util.TreeMap;
-import java.util.SortedMap;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -18,7 +15,10 @@ import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.sql.types.KeyEncoding;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -39,10 +39,11 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
      * @param seat who it is
      * @param plan how the cluster begins
      * @param settings those of the plan's rows that were configured, canonical and by name. They
-     *     count before any range can be read: a first leader keeps for its term what it did by
-     *     the defaults.
+     *     count before any range can be read: a first leader keeps for its term what it did by the
+     *     defaults.
      */
-    public record Founder(ClusterSeat seat, BootstrapPlan plan, SortedMap<String, String> settings) implements Origin {
+    public record Founder(ClusterSeat seat, BootstrapPlan plan, SortedMap<String, String> settings)
+            implements Origin {
         public Founder {
             settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         }
@@ -59,7 +60,8 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
                 NodeId node,
                 ClusterVersion version,
                 BootstrapPlan plan,
-                List<NodeDescriptor> nodes, SortedMap<String, String> settings) {
+                List<NodeDescriptor> nodes,
+                SortedMap<String, String> settings) {
             return new Founder(
                     new ClusterSeat(
                             cluster,
@@ -68,7 +70,8 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
                             plan.rangeOf(Keyspace.META.start()),
                             lastTenant(plan),
                             nodes),
-                    plan, settings);
+                    plan,
+                    settings);
         }
     }
 
@@ -102,7 +105,9 @@ public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, 
 
     /** The cluster settings that it knows before it has read any. */
     SortedMap<String, String> firstSettings() {
-        return origin instanceof Founder founder ? founder.settings() : Collections.emptySortedMap();
+        return origin instanceof Founder founder
+                ? founder.settings()
+                : Collections.emptySortedMap();
     }
 
     /** Its share of how the cluster began. */

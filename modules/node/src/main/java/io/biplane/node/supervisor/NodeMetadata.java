@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import java.util.SortedMap;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
@@ -14,6 +13,7 @@ import io.biplane.sqlserver.control.ControlStateCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * What a node keeps on its disk beside its store: whose disk it is, the active storage cluster
@@ -107,7 +107,8 @@ final class NodeMetadata {
     }
 
     ControlState control() {
-        return control.orElseGet(() -> ControlState.initial(seat.orElseThrow().version(), firstSettings));
+        return control.orElseGet(
+                () -> ControlState.initial(seat.orElseThrow().version(), firstSettings));
     }
 
     /**

@@ -1,15 +1,21 @@
 package io.biplane.scenario.model;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.Latency;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** What the clients of a load do: one record for each kind, with the options that it has. */
 public sealed interface WorkloadSpec {
 
     /** Which operations there are. */
     Kind kind();
+
+    /** The primary keys that its rows may have; none where only a class of the user's knows. */
+    LongStream primaryKeys();
 
     /** Whether a class of the user's says what the clients do. */
     default boolean isOwn() {
@@ -38,6 +44,11 @@ public sealed interface WorkloadSpec {
         public Kind kind() {
             return Kind.KV;
         }
+
+        @Override
+        public LongStream primaryKeys() {
+            return IntStream.range(0, keys).mapToLong(Int8Keys::scattered);
+        }
     }
 
     /**
@@ -59,6 +70,11 @@ public sealed interface WorkloadSpec {
         public Kind kind() {
             return Kind.BANK;
         }
+
+        @Override
+        public LongStream primaryKeys() {
+            return LongStream.range(0, accounts);
+        }
     }
 
     /**
@@ -74,6 +90,13 @@ public sealed interface WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.RECORDS;
+        }
+
+        @Override
+        public LongStream primaryKeys() {
+            return IntStream.range(0, rows)
+                    .mapToLong(row ->
+                            hasIndex ? Int8Keys.inLastRange(row) : Int8Keys.spaced(row, rows));
         }
     }
 
@@ -91,6 +114,11 @@ public sealed interface WorkloadSpec {
         }
 
         @Override
+        public LongStream primaryKeys() {
+            return Int8Keys.aroundZero(lists);
+        }
+
+        @Override
         public long thinkNanosMax() {
             return (txnLengthMax + 1) * think.maxNanos();
         }
@@ -105,6 +133,11 @@ public sealed interface WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.OWN;
+        }
+
+        @Override
+        public LongStream primaryKeys() {
+            return LongStream.empty();
         }
 
         @Override

@@ -6,13 +6,20 @@ package io.biplane.scenario.timeline;
  */
 public sealed interface RangeRef {
     /**
-     * Range {@code index} of a load's table, in key order from 1: {@code main.kv} means
-     * {@code main.kv/1}.
+     * Range {@code index} of a load's table, in key order from 1. {@code main.kv} means the first
+     * that has rows.
      *
      * @param virtualCluster name
      * @param table name of the load whose table it is
+     * @param isNumbered false of a name without a number until its load is known; its index is 1
      */
-    record OfTable(String virtualCluster, String table, int index) implements RangeRef {
+    record OfTable(String virtualCluster, String table, int index, boolean isNumbered)
+            implements RangeRef {
+        /** One with its number. */
+        public OfTable(String virtualCluster, String table, int index) {
+            this(virtualCluster, table, index, true);
+        }
+
         @Override
         public String toString() {
             return virtualCluster + "." + table + "/" + index;

@@ -4,6 +4,10 @@ package io.biplane.settings.registry;
 public final class SettingNames {
     public static final String VERSION = "version";
     public static final String PRESERVE_DOWNGRADE = "cluster.preserve_downgrade_option";
+
+    /** Whether a virtual cluster finalizes by itself. */
+    public static final String AUTO_UPGRADE = "cluster.auto_upgrade.enabled";
+
     public static final String DEFAULT_TARGET = "server.controller.default_target_cluster";
     public static final String STORE_DEAD = "server.time_until_store_dead";
     public static final String SNAPSHOT_RATE = "kv.snapshot_rebalance.max_rate";

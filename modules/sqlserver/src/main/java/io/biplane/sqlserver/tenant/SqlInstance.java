@@ -8,6 +8,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  */
 final class SqlInstance {
     private static final Setting<Boolean> AUTO_UPGRADE =
-            Setting.bool("cluster.auto_upgrade.enabled", SettingScope.APPLICATION);
+            Setting.bool(SettingNames.AUTO_UPGRADE, SettingScope.APPLICATION);
 
     /** Source: docs/reference/operations.md §1: SQL instance sessions live about 40 s. */
     private static final long INSTANCE_LIFE_NANOS = 40_000_000_000L;

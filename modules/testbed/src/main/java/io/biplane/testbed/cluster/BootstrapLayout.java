@@ -1,10 +1,10 @@
 package io.biplane.testbed.cluster;
 
-import java.util.SortedMap;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.address.Locality;
@@ -29,11 +29,11 @@ import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -151,7 +151,8 @@ final class BootstrapLayout {
         Key startOf(int range, int ranges) {
             return range == 0
                     ? KeyEncoding.tablePrefix(prefix, tableId)
-                    : KeyEncoding.int8PrimaryKey(prefix, tableId, splitPoint(range, ranges));
+                    : KeyEncoding.int8PrimaryKey(
+                            prefix, tableId, Int8Keys.splitPoint(range, ranges));
         }
     }
 
@@ -176,18 +177,6 @@ final class BootstrapLayout {
 
     private static TenantId tenant(int index) {
         return new TenantId(FIRST_APPLICATION_TENANT + index);
-    }
-
-    /**
-     * The {@code split}-th of the points that cut all 2^64 keys into {@code ranges} equal parts.
-     */
-    static long splitPoint(int split, int ranges) {
-        return BigInteger.ONE
-                .shiftLeft(64)
-                .multiply(BigInteger.valueOf(split))
-                .divide(BigInteger.valueOf(ranges))
-                .add(BigInteger.valueOf(Long.MIN_VALUE))
-                .longValueExact();
     }
 
     private static void addRows(BootstrapPlan.Builder builder, ClusterConfig config) {
@@ -215,7 +204,9 @@ final class BootstrapLayout {
         builder.row(
                 SystemTables.setting(tenant.id(), SettingNames.VERSION),
                 RowCodec.encode(version.toString()));
-        canonical(settings).forEach((name, value) -> builder.row(SystemTables.setting(tenant.id(), name), RowCodec.encode(value)));
+        canonical(settings)
+                .forEach((name, value) -> builder.row(
+                        SystemTables.setting(tenant.id(), name), RowCodec.encode(value)));
     }
 
     /** By name; of two values the later counts. */
@@ -267,7 +258,12 @@ final class BootstrapLayout {
     static NodeBoot.Founder founder(
             ClusterConfig config, ClusterId cluster, BootstrapPlan plan, NodeConfig node) {
         return NodeBoot.Founder.of(
-                cluster, new NodeId(node.number()), config.version(), plan, descriptors(config), canonical(configuredSettings(config)));
+                cluster,
+                new NodeId(node.number()),
+                config.version(),
+                plan,
+                descriptors(config),
+                canonical(configuredSettings(config)));
     }
 
     static NodeBoot boot(

@@ -8,7 +8,6 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
-import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -160,7 +159,8 @@ final class TargetResolver {
     Optional<PlacedRange> range(RangeRef reference) {
         if (reference instanceof RangeRef.OfTable table) {
             SimCluster cluster = clusters.of(table.virtualCluster());
-            int number = tablesOf(table.virtualCluster()).indexOf(table.table());
+            int number =
+                    Translation.tablesOf(scenario, table.virtualCluster()).indexOf(table.table());
             List<RangeDescriptor> ranges =
                     cluster.tableRanges(clusters.within(table.virtualCluster()), number);
             return table.index() <= ranges.size()
@@ -250,7 +250,7 @@ final class TargetResolver {
      * data.
      */
     private Optional<String> tableRange(SimCluster cluster, String virtualCluster, RangeId id) {
-        List<String> tables = tablesOf(cluster.fullName(virtualCluster));
+        List<String> tables = Translation.tablesOf(scenario, cluster.fullName(virtualCluster));
         for (int table = 0; table < Math.max(1, tables.size()); table++) {
             List<RangeDescriptor> ranges = cluster.tableRanges(virtualCluster, table);
             for (int i = 0; i < ranges.size(); i++) {
@@ -261,14 +261,6 @@ final class TargetResolver {
             }
         }
         return Optional.empty();
-    }
-
-    /** Tables of a virtual cluster in order of their ids: one for each load. */
-    private List<String> tablesOf(String virtualCluster) {
-        return scenario.loads().stream()
-                .filter(load -> load.virtualCluster().equals(virtualCluster))
-                .map(LoadSpec::name)
-                .toList();
     }
 
     private List<String> resolve(Target target, Others others, Draw draw) {

@@ -203,6 +203,8 @@ public final class Translation {
                         .map(name -> scenario.fullName(cluster, name)))
                 .toList();
         return scenario.loads().stream()
+                // A workload of the user's may make any number of tables.
+                .sorted(Comparator.comparing(load -> load.workload().isOwn()))
                 .sorted(Comparator.comparingInt(load -> {
                     int index = order.indexOf(load.virtualCluster());
                     return index < 0 ? order.size() : index;
@@ -234,12 +236,12 @@ public final class Translation {
             nodes.add(node(spec, node));
         }
         List<VirtualClusterConfig> virtualClusters = new ArrayList<>();
-        for (VirtualClusterSpec virtualCluster : spec.virtualClusters()) {
+        for (VirtualClusterSpec virtualCluster : inOrderOfTables(scenario, spec)) {
             virtualClusters.add(new VirtualClusterConfig(
                     virtualCluster.name(),
                     Math.max(
                             1,
-                            loadsIn(scenario, scenario.fullName(spec, virtualCluster.name()))
+                            tablesOf(scenario, scenario.fullName(spec, virtualCluster.name()))
                                     .size()),
                     virtualCluster.ranges(),
                     Optional.of(virtualCluster.version()),
@@ -263,6 +265,18 @@ public final class Translation {
                         scenario.environment().processes().start()));
     }
 
+    /**
+     * Where all share the system's ids, those without a load come last: nobody makes their table,
+     * so the next load's would lie in its ranges.
+     */
+    private static List<VirtualClusterSpec> inOrderOfTables(Scenario scenario, ClusterSpec spec) {
+        return spec.virtualClusters().stream()
+                .sorted(Comparator.comparing(one -> !spec.virtualized()
+                        && tablesOf(scenario, scenario.fullName(spec, one.name()))
+                                .isEmpty()))
+                .toList();
+    }
+
     /** Those of whole tables first: one range's own nodes go before its table's. */
     private static List<RangePin> pins(Scenario scenario, ClusterSpec spec) {
         return spec.storage().pins().stream()
@@ -279,7 +293,7 @@ public final class Translation {
     private static RangePin.Which which(Scenario scenario, ClusterSpec spec, StorageSpec.Pin pin) {
         if (pin.range() instanceof RangeRef.OfTable table) {
             List<String> tables =
-                    loadsIn(scenario, scenario.fullName(spec, table.virtualCluster()));
+                    tablesOf(scenario, scenario.fullName(spec, table.virtualCluster()));
             return new RangePin.Table(
                     table.virtualCluster(),
                     tables.indexOf(table.table()),
@@ -290,9 +304,9 @@ public final class Translation {
         return isMeta ? new RangePin.Meta() : new RangePin.Liveness();
     }
 
-    /** Each load has a table of its own, called as it is. */
-    private static List<String> loadsIn(Scenario scenario, String virtualCluster) {
-        return scenario.loads().stream()
+    /** In the order of their ids. Each load has a table of its own, called as it is. */
+    static List<String> tablesOf(Scenario scenario, String virtualCluster) {
+        return inOrderOfTables(scenario).stream()
                 .filter(load -> load.virtualCluster().equals(virtualCluster))
                 .map(LoadSpec::name)
                 .toList();

@@ -1,5 +1,6 @@
 package io.biplane.testbed.workload;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.parse.Unparser;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * Transactions that read lists and append to them, one row a list: who reads a list sees in which
@@ -149,12 +149,9 @@ public final class AppendWorkload implements Workload {
                 "read-final", all.sql, all.params, all.asked, all.told::apply));
     }
 
-    /** All keys in order: 3 and fewer below zero, 1 to 3 above. */
+    /** All keys in order. */
     private List<Long> keys() {
-        return LongStream.rangeClosed(-(options.lists / 2), (options.lists + 1) / 2)
-                .filter(key -> key != 0)
-                .boxed()
-                .toList();
+        return Int8Keys.aroundZero(options.lists).boxed().toList();
     }
 
     private List<Long> half(SimRandom random) {

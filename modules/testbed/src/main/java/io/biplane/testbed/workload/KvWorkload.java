@@ -1,5 +1,6 @@
 package io.biplane.testbed.workload;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.parse.Unparser;
 
@@ -75,7 +76,7 @@ public final class KvWorkload implements Workload {
 
     @Override
     public ClientOperation next(int client, long number, SimRandom random) {
-        long key = keyOf(random.nextInt(options.keys));
+        long key = Int8Keys.scattered(random.nextInt(options.keys));
         int kind = random.nextInt(100);
         if (kind < options.readPercent) {
             return read(key, selects.size() == 1 ? 0 : random.nextInt(selects.size()));
@@ -149,16 +150,5 @@ public final class KvWorkload implements Workload {
         int space = padded.indexOf(' ');
         String token = space < 0 ? padded : padded.substring(0, space);
         return padded(token).equals(padded) ? token : token + " (not as written)";
-    }
-
-    /**
-     * Spreads key numbers over the INT8 space: SplitMix64's finalizer, a bijection, so keys stay
-     * distinct.
-     */
-    static long keyOf(int number) {
-        long z = (number + 1) * 0x9e3779b97f4a7c15L;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.workload;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.parse.Unparser;
 
@@ -20,8 +21,6 @@ import java.util.List;
  * spread evenly over all, and a transaction keeps to one row.
  */
 public final class RecordsWorkload implements Workload {
-    /** Where the rows of a table with an index begin: in the last of up to 250,000 ranges. */
-    static final long FIRST_INDEXED_KEY = 9_223_300_000_000_000_000L;
     /** Distinct labels. Our choice: few, so that several rows have the same. */
     private static final int LABELS = 3;
     /** Most neighbouring keys that a transaction replaces, or a scan asks for. Our choice. */
@@ -108,8 +107,8 @@ public final class RecordsWorkload implements Workload {
     /** The key of that number, from 0. */
     long keyOf(int number) {
         return options.hasIndex
-                ? FIRST_INDEXED_KEY + number
-                : Long.MIN_VALUE + Long.divideUnsigned(-1L, options.rows) * number;
+                ? Int8Keys.inLastRange(number)
+                : Int8Keys.spaced(number, options.rows);
     }
 
     /** All keys that a row may have, in order. */

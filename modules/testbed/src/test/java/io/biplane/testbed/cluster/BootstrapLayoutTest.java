@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Int8Keys;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
@@ -20,12 +21,12 @@ class BootstrapLayoutTest {
 
     @Test
     void when_aTableIsSplit_then_itsPartsAreEqualShares() {
-        assertThat(BootstrapLayout.splitPoint(1, 2)).isZero();
-        assertThat(BootstrapLayout.splitPoint(1, 4)).isEqualTo(Long.MIN_VALUE / 2);
-        assertThat(BootstrapLayout.splitPoint(3, 4)).isEqualTo(1L << 62);
+        assertThat(Int8Keys.splitPoint(1, 2)).isZero();
+        assertThat(Int8Keys.splitPoint(1, 4)).isEqualTo(Long.MIN_VALUE / 2);
+        assertThat(Int8Keys.splitPoint(3, 4)).isEqualTo(1L << 62);
         long before = Long.MIN_VALUE;
         for (int i = 1; i < 20; i++) {
-            long point = BootstrapLayout.splitPoint(i, 20);
+            long point = Int8Keys.splitPoint(i, 20);
             // 2^64 / 20 in unsigned arithmetic, rounded either way.
             assertThat(point - before)
                     .isBetween(922_337_203_685_477_580L, 922_337_203_685_477_581L);

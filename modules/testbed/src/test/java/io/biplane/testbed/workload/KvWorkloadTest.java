@@ -2,6 +2,7 @@ package io.biplane.testbed.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.SimRandom;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,6 @@ class KvWorkloadTest {
                 .then()
                 .apply(Stream.of(rows.split(";")).map(List::<Object>of).toList());
 
-        assertThat(result.value()).isEqualTo(List.of(KvWorkload.keyOf(0), recorded));
+        assertThat(result.value()).isEqualTo(List.of(Int8Keys.scattered(0), recorded));
     }
 }

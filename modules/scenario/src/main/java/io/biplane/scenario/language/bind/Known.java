@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.base.key.Int8Keys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
@@ -7,6 +8,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.RangeRef;
@@ -277,10 +279,9 @@ record Known(
                 virtualCluster(table.virtualCluster(), position), table.table(), table.index());
         if (clusters.areSeveral() && !found.virtualCluster().contains(".")) {
             checkLoad(table.table(), position);
-        } else {
-            checkTable(found, position);
+            return found;
         }
-        return found;
+        return checkTable(found, table.isNumbered(), position);
     }
 
     /** What {@code system.tables} and {@code main.system} mean, unless a load has that name. */
@@ -313,14 +314,20 @@ record Known(
         }
         String prefix = clusters.areSeveral() ? cluster.name() + "." : "";
         range(
-                new RangeRef.OfTable(prefix + table.virtualCluster(), table.table(), table.index()),
+                new RangeRef.OfTable(
+                        prefix + table.virtualCluster(),
+                        table.table(),
+                        table.index(),
+                        table.isNumbered()),
                 pin.position());
     }
 
-    private void checkTable(RangeRef.OfTable table, SourcePosition position) {
+    /** The range that is meant. */
+    private RangeRef.OfTable checkTable(
+            RangeRef.OfTable table, boolean isNumbered, SourcePosition position) {
         Optional<LoadSpec> load = checkLoad(table.table(), position);
         if (load.isEmpty() || !clusters.areSound()) {
-            return;
+            return table;
         }
         if (!load.get().virtualCluster().equals(table.virtualCluster())) {
             report(
@@ -329,7 +336,7 @@ record Known(
                             + load.get().virtualCluster() + "', not in '" + table.virtualCluster()
                             + "'",
                     "write " + load.get().virtualCluster() + "." + table.table());
-            return;
+            return table;
         }
         Optional<Clusters.Found> home =
                 clusters.find(table.virtualCluster(), any -> true, position);
@@ -344,7 +351,23 @@ record Known(
                             + (ranges == 1 ? " range" : " ranges") + ", so there is no range "
                             + table.index(),
                     "set virtual_clusters." + home.get().name() + ".ranges");
+            return table;
         }
+        WorkloadSpec workload = load.get().workload();
+        if (workload.isOwn() || Int8Keys.anyIn(workload.primaryKeys(), table.index(), ranges)) {
+            return table;
+        }
+        RangeRef.OfTable first = new RangeRef.OfTable(
+                table.virtualCluster(),
+                table.table(),
+                Int8Keys.rangeOf(workload.primaryKeys().min().orElseThrow(), ranges));
+        if (isNumbered) {
+            context.note(
+                    position,
+                    "no row of load '" + table.table() + "' lies in " + table
+                            + "; the first range with rows is " + first);
+        }
+        return isNumbered ? table : first;
     }
 
     /**

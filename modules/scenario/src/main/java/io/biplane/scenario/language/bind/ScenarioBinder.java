@@ -126,7 +126,7 @@ public final class ScenarioBinder {
         Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
         BudgetBinder.noteShortWindows(
                 omission.timeline(), budget, environment.processes().start().maxNanos(), context);
-        return new Scenario(
+        return noted(new Scenario(
                 new Heading(
                         identity.name(),
                         fields.value(ScenarioKeys.TITLE),
@@ -145,7 +145,17 @@ public final class ScenarioBinder {
                 loads,
                 omission.timeline(),
                 judged,
-                omission.omitted(expectations, judged));
+                omission.omitted(expectations, judged)));
+    }
+
+    /** Takes note of settings that will not do what they seem to. */
+    private Scenario noted(Scenario scenario) {
+        SettingCheck check = new SettingCheck(context);
+        for (ClusterSpec cluster : scenario.clusters()) {
+            check.noteWhatMissesTheLoads(scenario, cluster);
+            cluster.virtualClusters().forEach(one -> check.noteAutoUpgrade(one, cluster));
+        }
+        return scenario;
     }
 
     private FaultBudget budget(

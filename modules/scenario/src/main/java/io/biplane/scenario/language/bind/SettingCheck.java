@@ -3,20 +3,28 @@ package io.biplane.scenario.language.bind;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SettingSpec;
+import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsRegistry;
+import io.biplane.settings.version.Releases;
 import io.biplane.settings.version.VersionRules;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Checks cluster settings against the modelled system's registry: name, value, and where they may
@@ -26,6 +34,16 @@ final class SettingCheck {
     private static final int SUGGESTIONS_MAX = 3;
     private static final List<String> COMMON_WORDS =
             List.of("kv", "sql", "server", "enabled", "cluster", "max", "min");
+
+    /** A virtual cluster may set them, and only the system's value is read. */
+    private static final List<String> OF_NODES = List.of(
+            "server.clock.forward_jump_check.enabled",
+            "server.clock.persist_upper_bound_interval",
+            SettingNames.STORE_DEAD,
+            "storage.max_sync_duration.fatal.enabled");
+
+    private static final Pattern OF_OPERATIONS =
+            Pattern.compile("version|cluster\\..*|server\\.shutdown\\.initial_wait");
 
     private final ReadContext context;
 
@@ -61,6 +79,13 @@ final class SettingCheck {
                             + ", so virtual cluster '" + virtualCluster + "' cannot set it",
                     "set it in the system virtual cluster: the cluster's own 'settings'");
         }
+        if (application && OF_NODES.contains(found.get().name())) {
+            context.note(
+                    position,
+                    "nodes go by the system virtual cluster's value of '"
+                            + found.get().name() + "', not by that of '" + virtualCluster
+                            + "'; set it in the cluster's own 'settings'");
+        }
         try {
             found.get().canonical(setting.value());
         } catch (RuntimeException wrong) {
@@ -89,6 +114,82 @@ final class SettingCheck {
                             Problem.Kind.MEANING,
                             why,
                             "it names the version to stay at: " + active));
+        }
+    }
+
+    /**
+     * Notes what the system virtual cluster sets for its own sessions, if the loads have none there
+     * and no other virtual cluster sets it: short forms of the language lead there.
+     */
+    void noteWhatMissesTheLoads(Scenario scenario, ClusterSpec cluster) {
+        String system = scenario.fullName(cluster, Known.SYSTEM);
+        List<String> loaded = cluster.virtualClusters().stream()
+                .map(one -> scenario.fullName(cluster, one.name()))
+                .filter(name -> hasLoad(scenario, name))
+                .toList();
+        if (!cluster.virtualized() || loaded.isEmpty() || hasLoad(scenario, system)) {
+            return;
+        }
+        List<SettingSpec> ofSystem = new ArrayList<>(cluster.settings());
+        Set<String> ofOthers = new TreeSet<>();
+        cluster.virtualClusters()
+                .forEach(one -> one.settings().forEach(own -> ofOthers.add(own.name())));
+        for (TimelineStep step : scenario.timeline()) {
+            if (step.verb() instanceof AdminVerb.SetSetting set && set.refusal().isEmpty()) {
+                if (set.virtualCluster().equals(system)) {
+                    ofSystem.add(new SettingSpec(set.setting(), set.value(), step.position()));
+                } else {
+                    ofOthers.add(set.setting());
+                }
+            }
+        }
+        ofSystem.stream()
+                .filter(setting ->
+                        !ofOthers.contains(setting.name()) && isOfSessions(setting.name()))
+                .forEach(setting -> context.note(
+                        setting.position(),
+                        "each virtual cluster has its own '" + setting.name()
+                                + "', and this is the system's, where no load runs; for a load set it in '"
+                                + loaded.get(0) + "'"));
+    }
+
+    private static boolean hasLoad(Scenario scenario, String virtualCluster) {
+        return scenario.loads().stream()
+                .anyMatch(load -> load.virtualCluster().equals(virtualCluster));
+    }
+
+    /**
+     * Not so those of upgrades and the first wait of a drain, by which the system's own pace
+     * concerns everybody.
+     */
+    private static boolean isOfSessions(String name) {
+        return SettingsRegistry.instance()
+                .find(name)
+                .filter(found -> found.scope() == SettingScope.APPLICATION)
+                .map(SettingDefinition::name)
+                .filter(ActingSettings.instance().names()::contains)
+                .filter(acting -> !OF_NODES.contains(acting)
+                        && !OF_OPERATIONS.matcher(acting).matches())
+                .isPresent();
+    }
+
+    /** Notes that a virtual cluster which begins behind its cluster does not stay there. */
+    void noteAutoUpgrade(VirtualClusterSpec one, ClusterSpec cluster) {
+        boolean isSaid = one.settings().stream()
+                .map(SettingSpec::name)
+                .anyMatch(
+                        List.of(SettingNames.AUTO_UPGRADE, SettingNames.PRESERVE_DOWNGRADE)
+                                ::contains);
+        boolean isServed = one.version().isAtLeast(Releases.minSupported(cluster.version()));
+        if (cluster.virtualized()
+                && !one.version().equals(cluster.version())
+                && isServed
+                && !isSaid) {
+            context.note(
+                    one.position(),
+                    "virtual cluster '" + one.name() + "' leaves " + one.version()
+                            + " by itself within 30 s, with some seeds before the scenario begins; set '"
+                            + SettingNames.AUTO_UPGRADE + "' in it, to false if it is to stay");
         }
     }
 

@@ -35,7 +35,7 @@ public final class WorkloadKeys {
             "keys",
             new Drawable<>(Quantities.count("key-count", 1, 10_000_000)),
             "1000",
-            "Distinct keys, spread evenly over the ranges; one not written yet reads as"
+            "Distinct keys, scattered over the ranges; one not written yet reads as"
                     + " nothing (kv).");
     public static final SchemaKey<Integer> VALUE_BYTES =
             defaulted("value_size", Quantities.BYTES, "64B", "Size of a written value (kv).");
@@ -43,7 +43,7 @@ public final class WorkloadKeys {
             "accounts",
             new Drawable<>(Quantities.count("account-count", 2, 1_000_000)),
             "100",
-            "Accounts (bank).");
+            "Accounts. All lie in the middle range of the table, as a transfer keeps to one (bank).");
     public static final SchemaKey<Integer> ROWS = defaulted(
             "rows",
             new Drawable<>(Quantities.count("row-count", 2, 10_000)),

@@ -122,7 +122,8 @@ public final class TargetText {
         }
         // Group numbers: each name pattern holds one group of its own.
         int index = matcher.group(5) == null ? 1 : Integer.parseInt(matcher.group(5));
-        return new RangeRef.OfTable(matcher.group(1), matcher.group(3), index);
+        return new RangeRef.OfTable(
+                matcher.group(1), matcher.group(3), index, matcher.group(5) != null);
     }
 
     static Target target(String text, SourcePosition position) throws BadValue {

@@ -1,0 +1,74 @@
+package io.biplane.scenario.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.source.Note;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is noted of a range or a setting that the loads will not meet. */
+final class WithoutEffectNotesTest {
+    private static void assertNoted(String text, String note) throws Exception {
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(note == null ? 0 : 1)
+                .allMatch(one -> one.contains(note));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bank                            | 4 | main.t/1 | is main.t/3
+            bank                            | 4 | main.t/3 |
+            bank                            | 4 | main.t   |
+            bank                            | 3 | main.t/3 | is main.t/2
+            append                          | 4 | main.t/4 | is main.t/2
+            append                          | 4 | main.t/3 |
+            append, lists: 1                | 2 | main.t/1 | is main.t/2
+            records                         | 4 | main.t/1 | is main.t/4
+            records, secondary_index: false | 4 | main.t/1 |
+            kv                              | 4 | main.t/4 |
+            kv, keys: 1                     | 4 | main.t/1 | is main.t/2
+            """)
+    void a_range_without_rows_is_noted(String load, int ranges, String range, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3, virtual_clusters: { main: { ranges: %d } } } }
+                load: { t: { workload: %s } }
+                timeline: [{ at: 1s, kill: leaseholder(%s) }]
+                """.formatted(ranges, load, range), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            settings: { sql.defaults.statement_timeout: 1s } | ranges: 1 | set it in 'main'
+            settings: { sql.defaults.statement_timeout: 1s }, virtualized: false | ranges: 1 |
+            settings: { sql.defaults.statement_timeout: 1s } | settings: { sql.defaults.statement_timeout: 2s } |
+            settings: { server.time_until_store_dead: 2m }   | ranges: 1 |
+            cores: 4 | settings: { server.time_until_store_dead: 2m } | nodes go by the system
+            cores: 4 | version: "25.1" | leaves 25.1 by itself
+            cores: 4 | version: "25.1", settings: { cluster.auto_upgrade.enabled: true } |
+            """)
+    void a_setting_of_the_wrong_virtual_cluster_is_noted(String cluster, String main, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3, version: "25.2", %s, virtual_clusters: { main: { %s } } } }
+                load: { kv: { workload: kv } }
+                """.formatted(cluster, main), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"system, set it in 'main'", "main,"})
+    void so_is_that_of_a_step(String virtualCluster, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                load: { kv: { workload: kv } }
+                timeline:
+                  - at: 1s
+                    set_setting: { virtual_cluster: %s, setting: sql.defaults.statement_timeout, value: 1s }
+                """.formatted(virtualCluster), note);
+    }
+}
