@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** What {@code biplane explain} says of a run, and of questions it cannot answer. */
 class ExplainTest {
@@ -211,11 +212,27 @@ class ExplainTest {
         assertRefused("--follow: there is no operation 0;", "--follow", "op=0");
     }
 
+    /** That is the line which one finds who looks for a failure. */
+    @Test
+    void an_operation_is_followed_by_the_line_of_its_end_too() throws Exception {
+        List<String> lines = Files.readAllLines(Path.of(run, "history.jsonl"));
+        int ended = 1
+                + IntStream.range(0, lines.size())
+                        .filter(line -> lines.get(line).contains("\"ok\""))
+                        .findFirst()
+                        .orElseThrow();
+        Session session = new Session();
+
+        assertThat(session.run("explain", run, "--follow", "op=" + ended))
+                .as(session.err())
+                .isZero();
+    }
+
     /** Who took part is known when the run was made again. */
     @Test
     void when_nobodyOfThatNameTookPart_then_itIsSaidWhoDidAndTheCodeIs2() {
         for (List<String> question : List.of(
-                List.of("range=99", "nothing happened at a range 99; ", "main.kv/1"),
+                List.of("range=99", "no range 99 changed hands", "main.kv/1"),
                 List.of("client=kv-9", "there is no client kv-9 ", "the run had kv-1, kv-2"),
                 List.of("txn=txn-9.9.9", "no client's operation sent a transaction txn-9.9.9"))) {
             Session session = new Session();

@@ -190,6 +190,22 @@ class ShrinkTest {
 
     @Test
     @Tag("slow")
+    void the_worst_failure_of_all_variants_is_taken_and_its_random_value_drawn() throws Exception {
+        assertThat(shrunk("""
+                scenario: one variant is slow, and the other loses rows
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s, read_percent: 0, until: 1s } }
+                compare: { omit: [gone, slow], timeline.gone.at: [2s..2500ms] }
+                timeline:
+                  - { at: 500ms, id: slow, pause: n1, for: 300ms }
+                  - { at: 2s, id: gone, sql: { virtual_cluster: main, statement: DELETE FROM kv } }
+                horizon: 3s
+                expect: { always: [no_lost_writes(kv)], overall: { kv.max: < 100ms } }
+                """)).contains("no_lost_writes(kv)").doesNotContain("kv.max", "..");
+    }
+
+    @Test
+    @Tag("slow")
     void what_stays_compared_has_the_value_that_runs() throws Exception {
         assertThat(shrunk("""
                 scenario: a length is compared

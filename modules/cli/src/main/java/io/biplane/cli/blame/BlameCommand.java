@@ -59,7 +59,7 @@ public final class BlameCommand implements Callable<Integer> {
             names = "--variant",
             paramLabel = "LABEL",
             description = "Of a file with 'compare', the variant to look at: version=25.2. Default:"
-                    + " the first that fails.")
+                    + " the one that fails worst.")
     private Optional<String> variant = Optional.empty();
 
     @Option(

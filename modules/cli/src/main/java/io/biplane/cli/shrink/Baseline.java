@@ -28,6 +28,7 @@ import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     private static final long ROUND_NANOS = 100_000_000L;
 
     /**
-     * Runs a file's variants until one fails.
+     * Runs a file's variants, and takes the first with the worst failure: that is the one a swarm
+     * tells.
      *
      * @param wanted label of the only variant to look at
      * @throws CommandFailure when none does, or the user interrupts
@@ -80,6 +82,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                             : "variants: " + String.join(", ", labels)));
         }
         List<FailureClass> absent = new ArrayList<>();
+        List<Baseline> failed = new ArrayList<>();
         for (int i = 0; i < scenarios.size(); i++) {
             Scenario scenario = scenarios.get(i);
             if (wanted.isPresent() && !labels.get(i).equals(wanted.get())) {
@@ -95,12 +98,12 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
             Optional<FailureClass> worst = judged.run().failures().stream()
                     .filter(failure -> failure.kind() != FailureClass.Kind.ABSENCE)
                     .findFirst();
-            if (worst.isPresent()) {
-                return new Baseline(tree, scenario, judged, worst.get());
-            }
+            worst.ifPresent(failure -> failed.add(new Baseline(tree, scenario, judged, failure)));
             absent.addAll(judged.run().failures());
         }
-        throw nothingToShrink(failing, absent);
+        return failed.stream()
+                .min(Comparator.comparing(Baseline::failure))
+                .orElseThrow(() -> nothingToShrink(failing, absent));
     }
 
     private static CommandFailure nothingToShrink(Failing failing, List<FailureClass> absent) {
@@ -181,6 +184,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         if (plain.at(COMPARE).map(Tree::keys).orElse(List.of()).isEmpty()) {
             plain = Overlay.without(plain, COMPARE);
         }
+        // A value that was compared may be a random one.
+        plain = scenario.variant().choices().isEmpty() ? plain : judge.definite(plain);
         return Expected.only(plain, failure, judge);
     }
 

@@ -3,6 +3,8 @@ package io.biplane.cli.shrink;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -46,6 +48,16 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
             return Optional.of(read.scenarios(read.seed()).get(0));
         } catch (InvalidScenario mistakes) {
             return Optional.empty();
+        }
+    }
+
+    /** A file with what is random in it drawn by its seed; the same if it is no scenario. */
+    Tree definite(Tree tree) {
+        try {
+            ScenarioFile read = ScenarioFile.parse(file, TreeWriter.write(tree), Overrides.NONE);
+            return read.shortened(read.seed());
+        } catch (InvalidScenario mistakes) {
+            return tree;
         }
     }
 

@@ -41,7 +41,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             names = "--variant",
             paramLabel = "LABEL",
             description = "Of a file with 'compare', the variant to shrink: version=25.2. Default:"
-                    + " the first that fails.")
+                    + " the one that fails worst.")
     private Optional<String> variant = Optional.empty();
 
     @Option(

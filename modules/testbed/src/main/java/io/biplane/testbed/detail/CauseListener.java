@@ -35,12 +35,14 @@ public interface CauseListener {
      *
      * @param line of {@code history.jsonl}, from 1, in which it was invoked; 0 when it was never
      *     sent
+     * @param endedLine the same of its end
      * @param client such as {@code kv-3}
      * @param transactions whose batches it has sent
      * @param ranges that it has waited for, by their ids as {@code r7} or {@code east.r7}
      */
     record Operation(
             int line,
+            int endedLine,
             String client,
             RawSample sample,
             List<TxnId> transactions,

@@ -195,6 +195,7 @@ public final class PathRecorder implements RequestTracer {
         listener.ended(
                 new CauseListener.Operation(
                         followed.entry().invokedLine(),
+                        followed.entry().endedLine(),
                         followed.client(),
                         followed.operation(),
                         requests.transactions(followed.client()),

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds in a run what somebody wants to follow. */
 public final class Questions {
@@ -53,8 +54,9 @@ public final class Questions {
     private Ends operation(Follow follow) throws NothingToFollow {
         return ofOne(
                 follow,
-                each -> String.valueOf(each.operation().line()).equals(follow.name()),
-                "no operation that ended began in line " + follow.name() + " of history.jsonl");
+                each -> IntStream.of(each.operation().line(), each.operation().endedLine())
+                        .anyMatch(line -> String.valueOf(line).equals(follow.name())),
+                "line " + follow.name() + " of history.jsonl is of no operation that ended");
     }
 
     private Ends transaction(Follow follow) throws NothingToFollow {
@@ -133,8 +135,8 @@ public final class Questions {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (ids.isEmpty()) {
-            throw new NothingToFollow("nothing happened at a range " + follow.name()
-                    + "; something did at "
+            throw new NothingToFollow("no range " + follow.name()
+                    + " changed hands or was waited for by a client; these were: "
                     + some(new TreeSet<>(log.rangeNames().values())));
         }
         List<Change> all = changesOf(ids);
