@@ -27,6 +27,8 @@ final class WithoutEffectNotesTest {
             append, lists: 1                | 2 | main.t/1 | is main.t/2
             records                         | 4 | main.t/1 | is main.t/4
             records, secondary_index: false | 4 | main.t/1 |
+            records, schema_change_percent: 2 | 4 | main.t   |
+            records, schema_change_percent: 2 | 4 | main.t/1 | replaces its table
             kv                              | 4 | main.t/4 |
             kv, keys: 1                     | 4 | main.t/1 | is main.t/2
             """)
@@ -70,5 +72,22 @@ final class WithoutEffectNotesTest {
                   - at: 1s
                     set_setting: { virtual_cluster: %s, setting: sql.defaults.statement_timeout, value: 1s }
                 """.formatted(virtualCluster), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | pause: n1                                             | lies in system.tables
+            3 | pause: n1                                             |
+            3 | crash_sql_server: { node: n1 }                        | where no load runs
+            3 | crash_sql_server: { node: n1, virtual_cluster: main } |
+            """)
+    void so_is_what_misses_a_load_in_the_system(int replication, String step, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3, replication: %d } }
+                load: { kv: { workload: kv, virtual_cluster: system } }
+                timeline: [{ at: 1s, %s }]
+                """.formatted(replication, step), note);
     }
 }

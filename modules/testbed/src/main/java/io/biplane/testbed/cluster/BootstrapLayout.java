@@ -57,6 +57,9 @@ final class BootstrapLayout {
      */
     static final int SPARE_TENANTS = 4;
 
+    /** Of tables that have ranges and are never made. Our choice: no run makes so many. */
+    private static final long FIRST_UNMADE_TABLE_ID = 1_000_000;
+
     private static final String ROOT_USER = "root";
 
     private BootstrapLayout() {}
@@ -107,7 +110,7 @@ final class BootstrapLayout {
                 builder.range(KeyEncoding.tenantPrefix(tenant(i).value()), replication);
             }
             VirtualClusterConfig virtualCluster = config.virtualClusters().get(i);
-            for (int table = 0; table < virtualCluster.tables(); table++) {
+            for (int table = 0; table < Math.max(1, virtualCluster.tables()); table++) {
                 Place place = place(config, virtualCluster.name(), table);
                 addTable(builder, place, virtualCluster.ranges(), replication);
             }
@@ -166,6 +169,7 @@ final class BootstrapLayout {
         for (int i = 0; i < config.virtualClusters().size(); i++) {
             VirtualClusterConfig candidate = config.virtualClusters().get(i);
             if (candidate.name().equals(virtualCluster)) {
+                id = candidate.tables() == 0 ? FIRST_UNMADE_TABLE_ID + i : id;
                 return config.virtualized()
                         ? new Place(KeyEncoding.tenantPrefix(tenant(i).value()), id)
                         : new Place(Key.MIN, id);

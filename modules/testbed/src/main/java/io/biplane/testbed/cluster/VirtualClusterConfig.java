@@ -11,8 +11,8 @@ import java.util.Optional;
  * An application virtual cluster that exists, and serves, when the cluster begins.
  *
  * @param name as in {@code CREATE VIRTUAL CLUSTER}
- * @param tables with one integer key column each, ids from 104 up, that are split in advance, at
- *     least 1
+ * @param tables with one integer key column each, ids from 104 up, that are split in advance; 0 for
+ *     one that no statement will make, whose id is no other's
  * @param ranges into which the INT8 key space of each of them is split evenly, at least 1
  * @param version active version; empty means the storage cluster's
  * @param settings its own values, in order
@@ -24,9 +24,9 @@ public record VirtualClusterConfig(
         Optional<ClusterVersion> version,
         List<SettingAssignment> settings) {
     public VirtualClusterConfig {
-        if (tables < 1 || ranges < 1) {
-            throw new IllegalArgumentException(
-                    "virtual cluster " + name + " needs a table and a range");
+        if (tables < 0 || ranges < 1) {
+            throw new IllegalArgumentException("virtual cluster " + name + " has " + tables
+                    + " tables of " + ranges + " ranges");
         }
         settings = List.copyOf(settings);
     }

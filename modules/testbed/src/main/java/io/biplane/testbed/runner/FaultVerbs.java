@@ -189,7 +189,7 @@ final class FaultVerbs {
     }
 
     void stallActor(MachineFault.StallActor verb, Firing firing) {
-        Optional<String> path = path(verb.actor());
+        Optional<String> path = path(verb.actor(), firing);
         List<String> stuck = firing.nodes().stream()
                 .filter(node -> path.isPresent() && faults.hasActor(node, path.get()))
                 .toList();
@@ -211,9 +211,15 @@ final class FaultVerbs {
         }
     }
 
-    private Optional<String> path(ActorName actor) {
+    private Optional<String> path(ActorName actor, Firing firing) {
         if (actor instanceof ActorName.Path named) {
-            return Optional.of("/user/" + named.path());
+            // Without virtualization the system's server does the work of all.
+            boolean isShared = firing.nodes().stream()
+                    .noneMatch(node -> world.clusters().of(node).config().virtualized());
+            return Optional.of("/user/"
+                    + (isShared
+                            ? named.path().replaceFirst("^(virtual-clusters/)[^/]+", "$1system")
+                            : named.path()));
         }
         return ranges.apply(((ActorName.Replica) actor).range())
                 .map(range -> "/user/store/" + Store.replicaName(range.id()));

@@ -236,13 +236,10 @@ public final class Translation {
             nodes.add(node(spec, node));
         }
         List<VirtualClusterConfig> virtualClusters = new ArrayList<>();
-        for (VirtualClusterSpec virtualCluster : inOrderOfTables(scenario, spec)) {
+        for (VirtualClusterSpec virtualCluster : spec.virtualClusters()) {
             virtualClusters.add(new VirtualClusterConfig(
                     virtualCluster.name(),
-                    Math.max(
-                            1,
-                            tablesOf(scenario, scenario.fullName(spec, virtualCluster.name()))
-                                    .size()),
+                    tables(scenario, spec, virtualCluster.name()),
                     virtualCluster.ranges(),
                     Optional.of(virtualCluster.version()),
                     assignments(virtualCluster.settings())));
@@ -265,16 +262,10 @@ public final class Translation {
                         scenario.environment().processes().start()));
     }
 
-    /**
-     * Where all share the system's ids, those without a load come last: nobody makes their table,
-     * so the next load's would lie in its ranges.
-     */
-    private static List<VirtualClusterSpec> inOrderOfTables(Scenario scenario, ClusterSpec spec) {
-        return spec.virtualClusters().stream()
-                .sorted(Comparator.comparing(one -> !spec.virtualized()
-                        && tablesOf(scenario, scenario.fullName(spec, one.name()))
-                                .isEmpty()))
-                .toList();
+    /** One at least, unless its id would be the next load's: nobody makes it. */
+    private static int tables(Scenario scenario, ClusterSpec spec, String virtualCluster) {
+        int loads = tablesOf(scenario, scenario.fullName(spec, virtualCluster)).size();
+        return spec.virtualized() || scenario.loads().isEmpty() ? Math.max(1, loads) : loads;
     }
 
     /** Those of whole tables first: one range's own nodes go before its table's. */

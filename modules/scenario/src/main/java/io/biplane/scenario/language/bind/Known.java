@@ -322,6 +322,26 @@ record Known(
                 pin.position());
     }
 
+    /** Ranges do not split, so a table with a new id lies behind all that were there. */
+    private RangeRef.OfTable replaced(
+            RangeRef.OfTable table, int index, int ranges, SourcePosition position) {
+        boolean isLast = loads.stream()
+                .filter(load -> load.virtualCluster().equals(table.virtualCluster()))
+                .reduce((earlier, later) ->
+                        earlier.workload().isOwn() && !later.workload().isOwn() ? earlier : later)
+                .filter(last -> last.name().equals(table.table()))
+                .isPresent();
+        if (!isLast || index != ranges) {
+            context.note(
+                    position,
+                    "load '" + table.table()
+                            + "' replaces its table, and each new one lies in the last range of the last load of '"
+                            + table.virtualCluster()
+                            + "'; let it be the last load, and name it without a number");
+        }
+        return new RangeRef.OfTable(table.virtualCluster(), table.table(), index);
+    }
+
     /** The range that is meant. */
     private RangeRef.OfTable checkTable(
             RangeRef.OfTable table, boolean isNumbered, SourcePosition position) {
@@ -354,6 +374,9 @@ record Known(
             return table;
         }
         WorkloadSpec workload = load.get().workload();
+        if (workload instanceof WorkloadSpec.Records records && records.schemaChangePercent() > 0) {
+            return replaced(table, isNumbered ? table.index() : ranges, ranges, position);
+        }
         if (workload.isOwn() || Int8Keys.anyIn(workload.primaryKeys(), table.index(), ranges)) {
             return table;
         }

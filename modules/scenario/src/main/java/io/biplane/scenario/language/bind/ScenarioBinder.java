@@ -153,6 +153,7 @@ public final class ScenarioBinder {
         SettingCheck check = new SettingCheck(context);
         for (ClusterSpec cluster : scenario.clusters()) {
             check.noteWhatMissesTheLoads(scenario, cluster);
+            check.noteReplication(scenario, cluster);
             cluster.virtualClusters().forEach(one -> check.noteAutoUpgrade(one, cluster));
         }
         return scenario;

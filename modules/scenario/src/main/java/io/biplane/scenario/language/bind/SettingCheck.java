@@ -173,6 +173,26 @@ final class SettingCheck {
                 .isPresent();
     }
 
+    /** Notes that a load among the system's tables has their replicas. */
+    void noteReplication(Scenario scenario, ClusterSpec cluster) {
+        int replication = cluster.storage().replicationFactor();
+        // Without virtualization it lies behind the other loads' tables, if there are any.
+        boolean isApart = cluster.virtualized()
+                || cluster.virtualClusters().stream()
+                        .noneMatch(
+                                one -> hasLoad(scenario, scenario.fullName(cluster, one.name())));
+        if (isApart && replication < Math.min(3, cluster.founders().size())) {
+            scenario.loads().stream()
+                    .filter(load ->
+                            load.virtualCluster().equals(scenario.fullName(cluster, Known.SYSTEM)))
+                    .forEach(load -> context.note(
+                            load.position(),
+                            "the table of load '" + load.name()
+                                    + "' lies in system.tables, which has up to five replicas, not "
+                                    + replication));
+        }
+    }
+
     /** Notes that a virtual cluster which begins behind its cluster does not stay there. */
     void noteAutoUpgrade(VirtualClusterSpec one, ClusterSpec cluster) {
         boolean isSaid = one.settings().stream()

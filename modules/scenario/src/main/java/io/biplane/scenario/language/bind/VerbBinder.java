@@ -161,6 +161,7 @@ final class VerbBinder {
         add(VerbKeys.CRASH_SQL_SERVER, fields -> {
             List<Target> nodes = nodes(fields);
             String virtualCluster = virtualCluster(fields, VerbKeys.VIRTUAL_CLUSTER);
+            noteIfIdle(fields, virtualCluster);
             return new ProcessVerb.CrashSqlServer(
                     known.ofCluster(nodes, virtualCluster), virtualCluster);
         });
@@ -357,5 +358,19 @@ final class VerbBinder {
 
     private String virtualCluster(Fields fields, SchemaKey<String> key) {
         return known.virtualCluster(fields.value(key), fields.position(key));
+    }
+
+    /** Of a virtual cluster that is meant by default. */
+    private void noteIfIdle(Fields fields, String virtualCluster) {
+        boolean isIdle = !known.loads().isEmpty()
+                && known.loads().stream()
+                        .noneMatch(load -> load.virtualCluster().equals(virtualCluster));
+        if (isIdle && !fields.has(VerbKeys.VIRTUAL_CLUSTER)) {
+            known.context()
+                    .note(
+                            fields.position(),
+                            "this is about virtual cluster '" + virtualCluster
+                                    + "', where no load runs; name it, or another, by 'virtual_cluster'");
+        }
     }
 }

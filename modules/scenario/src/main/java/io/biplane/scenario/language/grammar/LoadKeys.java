@@ -32,7 +32,10 @@ public final class LoadKeys {
             Names.NAME_TYPE,
             "Cluster the clients connect to; needed where there are several.");
     public static final SchemaKey<String> VIRTUAL_CLUSTER = defaulted(
-            "virtual_cluster", Names.NAME_TYPE, "main", "Virtual cluster the clients connect to.");
+            "virtual_cluster",
+            Names.NAME_TYPE,
+            "main",
+            "Virtual cluster the clients connect to. A table in system has no range of its own: it lies in system.tables.");
     public static final SchemaKey<Integer> CLIENTS = defaulted(
             "clients",
             new Drawable<>(Quantities.count("client-count", 1, 10_000)),

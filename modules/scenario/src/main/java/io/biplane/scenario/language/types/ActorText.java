@@ -38,7 +38,7 @@ public final class ActorText {
     /** An actor. */
     public static final ScalarType<ActorName> ACTOR = ScalarType.text(
             "actor",
-            "an actor such as replica(main.kv), liveness, or virtual-clusters/main",
+            "an actor such as replica(main.kv), liveness, or virtual-clusters/main/kv-client",
             "liveness",
             "replica\\((" + TargetText.RANGE_PATTERN + ")\\)|" + PATH_PATTERN,
             (text, position) -> actor(text));
