@@ -190,7 +190,10 @@ class CheckOwnTest {
 
         shrink.run("shrink", run.toString(), "-o", small.toString());
 
-        assertThat(small).as(shrink.out() + shrink.err()).content().contains("5 after 4 payments");
+        assertThat(small)
+                .as(shrink.out() + shrink.err())
+                .content()
+                .contains("5 after 4 payments", "open 0 is done", "pay 0 is done", "all 5 is done");
     }
 
     @Test

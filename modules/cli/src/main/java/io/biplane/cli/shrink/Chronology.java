@@ -5,8 +5,10 @@ import io.biplane.cli.shrink.Sentences.Sentence;
 import io.biplane.cli.store.Aside;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
+import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunObserver;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells a small failing run: what was done to the cluster, what led from there to the failure, and
@@ -34,6 +37,9 @@ import java.util.stream.Collectors;
 final class Chronology implements RunObserver {
     /** Of the state changes, the last so many where there is no cone. Our choice: a screen. */
     private static final int CHANGES_MAX = 12;
+    /** Likewise of operations, where a checker of the user's names none. */
+    private static final int OPERATIONS_MAX = 12;
+
     /** Why clients waited, in so many lines. */
     private static final int REASONS_MAX = 8;
 
@@ -71,7 +77,10 @@ final class Chronology implements RunObserver {
                 .of(scenario, variant)
                 .map(cone -> Sentences.of(read(cone).picture()))
                 // Where clients waited, the reasons say more than the changes.
-                .orElse(reasons.isEmpty() ? lastChanges() : List.of()));
+                .orElseGet(() -> Stream.concat(
+                                reasons.isEmpty() ? lastChanges().stream() : Stream.empty(),
+                                ownOperations(variant).stream())
+                        .toList()));
         lines.addAll(reasons);
         variant.findings().checks().stream()
                 .filter(check -> check.outcome() == Outcome.BROKEN)
@@ -81,6 +90,33 @@ final class Chronology implements RunObserver {
                 .forEach(threshold ->
                         lines.add(threshold.threshold().text() + ": " + threshold.measured()));
         return lines;
+    }
+
+    /**
+     * Of a load in which a checker of the user's has found something and names no witness: those
+     * that did not end well before others, later ones before earlier ones.
+     */
+    private List<Sentence> ownOperations(VariantResult variant) {
+        List<String> loads = scenario.expectations().always().stream()
+                .filter(check -> check.ownClass().isPresent() && isBroken(check, variant))
+                .flatMap(check -> check.load().stream())
+                .toList();
+        return variant.details().history().stream()
+                .filter(event ->
+                        loads.contains(event.load()) && event.type() != HistoryEvent.Type.INVOKE)
+                .sorted(Comparator.comparing(
+                                (HistoryEvent event) -> event.type() != HistoryEvent.Type.OK)
+                        .thenComparingLong(HistoryEvent::atNanos)
+                        .reversed())
+                .limit(OPERATIONS_MAX)
+                .map(Sentences::operation)
+                .toList();
+    }
+
+    private static boolean isBroken(Check check, VariantResult variant) {
+        return variant.findings().checks().stream()
+                .anyMatch(found ->
+                        found.name().equals(check.label()) && found.outcome() == Outcome.BROKEN);
     }
 
     private List<String> ofCrashed(RunCrashed crash) {

@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.runner.cone.SpaceTime;
 import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
 import io.biplane.testbed.runner.cone.SpaceTime.Mark;
@@ -63,6 +64,9 @@ final class Sentences {
                     "votes for %s in term $2 of $1"),
             Wording.of("(\\S+) TimeoutNow.*", "tells %s to stand for election in $1"),
             Wording.of("(\\S+) InstallSnapshot.*", "offers %s a snapshot of $1"));
+
+    /** Characters of an operation's value that are told. Our choice: the rest of a line. */
+    private static final int VALUE_LENGTH_MAX = 60;
 
     /** An item of an envelope: the id of its range, and its message of Raft. */
     private static final Pattern ITEM =
@@ -133,6 +137,22 @@ final class Sentences {
                 said.atNanos(),
                 said.from() + " " + said.words().replace("%s", to)
                         + (lost.isEmpty() ? "" : "; that does not reach " + lost));
+    }
+
+    /** How an operation ended, by the event of its completion. */
+    static Sentence operation(HistoryEvent ended) {
+        String value = String.valueOf(ended.value());
+        String shown = value.length() > VALUE_LENGTH_MAX
+                ? value.substring(0, VALUE_LENGTH_MAX) + "..."
+                : value;
+        String how = switch (ended.type()) {
+            case INVOKE, OK -> "is done";
+            case FAIL -> "fails: " + ended.error();
+            case INFO -> "ends with an unknown outcome: " + ended.error();
+        };
+        return new Sentence(
+                ended.atNanos(),
+                "process " + ended.process() + ": " + ended.f() + " " + shown + " " + how);
     }
 
     /** What a step did, by its label. */
