@@ -5,6 +5,9 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.own.OwnClass;
 
@@ -237,10 +240,7 @@ public final class ScenarioFlags {
                     "--set " + ShellWord.of(setting));
         }
         if (concurrency.isPresent()) {
-            overrides = overrides.with(
-                    "load.*.clients",
-                    clients(source, overrides),
-                    "--concurrency " + concurrency.get());
+            overrides = withClients(source, overrides);
         }
         return overrides;
     }
@@ -268,10 +268,12 @@ public final class ScenarioFlags {
         return value;
     }
 
-    private String clients(Source source, Overrides others) throws IOException, InvalidScenario {
+    private Overrides withClients(Source source, Overrides others)
+            throws IOException, InvalidScenario {
         String text = concurrency.orElseThrow();
+        String flag = "--concurrency " + text;
         if (!text.matches("[0-9]{1,6}n")) {
-            return text;
+            return others.with("load.*.clients", text, flag);
         }
         ScenarioFile plain = source.with(others);
         if (!plain.hasFixedNodes()) {
@@ -279,11 +281,23 @@ public final class ScenarioFlags {
                     + " are drawn or compared; give a number of clients, or --nodes");
         }
         int perNode = Integer.parseInt(text.substring(0, text.length() - 1));
-        int nodeCount = plain.scenarios(plain.seed()).get(0).clusters().stream()
-                .mapToInt(cluster -> cluster.founders().size())
-                .max()
-                .orElseThrow();
-        return String.valueOf(perNode * nodeCount);
+        Scenario scenario = plain.scenarios(plain.seed()).get(0);
+        Overrides all = others.with(
+                "load.*.clients",
+                String.valueOf(perNode * scenario.clusters().get(0).founders().size()),
+                flag);
+        for (ClusterSpec cluster :
+                scenario.clusters().subList(1, scenario.clusters().size())) {
+            for (LoadSpec load : scenario.loads()) {
+                if (load.virtualCluster().startsWith(cluster.name() + ".")) {
+                    all = all.with(
+                            "load." + load.name() + ".clients",
+                            String.valueOf(perNode * cluster.founders().size()),
+                            flag);
+                }
+            }
+        }
+        return all;
     }
 
     /** The flags as they have to be typed again, seed apart. */

@@ -94,6 +94,31 @@ class GreenForNothingTest {
     }
 
     @Test
+    void variants_that_take_the_same_course_are_told() throws Exception {
+        write(
+                "a.yaml",
+                LOAD + "compare: { load.kv.timeout: [5s, 5000ms], load.kv.clients: [1, 2] }\n");
+
+        run("run ./a.yaml");
+
+        assertThat(session.out().lines().filter(line -> line.contains("took the same course")))
+                .hasSize(2);
+    }
+
+    @Test
+    void clients_for_each_node_go_by_the_cluster_of_their_load() throws Exception {
+        write("a.yaml", """
+                scenario: two sizes
+                clusters: { east: { nodes: 3 }, west: { nodes: 5 } }
+                load: { e: { cluster: east, workload: kv }, w: { cluster: west, workload: kv } }
+                """);
+
+        run("lint --expanded ./a.yaml --concurrency 2n");
+
+        assertThat(session.out()).containsSubsequence("clients: 6", "clients: 10");
+    }
+
+    @Test
     void a_run_that_an_invariant_has_stopped_is_undecided() throws Exception {
         write("a.yaml", """
                 scenario: stopped

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -68,6 +69,21 @@ public final class Summary {
         }
         if (result.variants().size() > 1) {
             sideBySide(result);
+            alike(result);
+        }
+    }
+
+    /** Else it reads as a finding that what is compared does not matter, though it never acted. */
+    private void alike(RunResult result) {
+        Map<String, String> first = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            String label = variant.variant().label();
+            String same = first.putIfAbsent(variant.trace().digest(), label);
+            if (same != null && result.stops().isEmpty()) {
+                line("    "
+                        + style.plain(label + " took the same course as " + same
+                                + ", event by event: what differs had no effect"));
+            }
         }
     }
 

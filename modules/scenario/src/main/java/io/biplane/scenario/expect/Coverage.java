@@ -22,7 +22,9 @@ public record Coverage(
      */
     public enum Word {
         LEASE_TRANSFERRED("lease.transferred", "a lease was handed over"),
-        LEASE_ACQUIRED("lease.acquired", "a lease was taken"),
+        LEASE_ACQUIRED(
+                "lease.acquired",
+                "a node got a lease, be it by a hand-over, or changed the kind of its own"),
         LEASE_EXPIRED("lease.expired", "a node took the lease of another, which had run out"),
         LEADER_CHANGED("raft.leader", "a Raft group got a new leader"),
         LEADER_STEPPED_DOWN("raft.stepdown", "a Raft leader gave up"),

@@ -142,8 +142,9 @@ public final class ScenarioFile {
                                         .noneMatch(
                                                 variant -> variant.tree().has(problem.position())))
                 .forEach(problems::add);
-        for (Variants.Of variant : variants) {
-            ReadContext ofVariant = scenarioFile.read(variant);
+        List<ReadContext> readings = variants.stream().map(scenarioFile::read).toList();
+        scenarioFile.noteWhatNoVariantJudges(readings);
+        for (ReadContext ofVariant : readings) {
             scenarioFile.notes.addAll(ofVariant.notes());
             for (Problem problem : ofVariant.problems()) {
                 if (!problems.contains(problem)) {
@@ -156,6 +157,17 @@ public final class ScenarioFile {
                     problems.stream().sorted(Problem.IN_FILE_ORDER).toList());
         }
         return scenarioFile;
+    }
+
+    private void noteWhatNoVariantJudges(List<ReadContext> readings) {
+        if (readings.size() > 1) {
+            readings.get(0).leftOut().stream()
+                    .filter(place ->
+                            readings.stream().allMatch(one -> one.leftOut().contains(place)))
+                    .forEach(place -> notes.add(new Note(
+                            place,
+                            "no variant judges this: each leaves out a step that it needs")));
+        }
     }
 
     private ReadContext read(Variants.Of variant) {

@@ -90,4 +90,17 @@ final class WithoutEffectNotesTest {
                 timeline: [{ at: 1s, %s }]
                 """.formatted(replication, step), note);
     }
+
+    @ParameterizedTest
+    @CsvSource({"kill, no variant judges this", "drain,"})
+    void so_is_a_bound_that_each_variant_leaves_out(String kept, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 5 } }
+                load: { kv: { workload: kv } }
+                timeline: [{ at: 1s, id: d, drain: n1 }, { at: 9s, kill: n2 }]
+                compare: { faults: [none, %s] }
+                expect: { during d: { kv.errors: 0 } }
+                """.formatted(kept), note);
+    }
 }

@@ -101,9 +101,19 @@ final class Omission {
                 written.isStrict());
     }
 
-    /** Reports bounds that are written for this variant's omission, and left out by that alone. */
+    /**
+     * Reports bounds that are written for this variant's omission, and left out by that alone;
+     * tells the context of all that is left out.
+     */
     void check(Expectations written, Variant variant, ReadContext context) {
+        Expectations left = expectations(written);
+        written.sometimes().stream()
+                .filter(one -> !left.sometimes().contains(one))
+                .forEach(one -> context.leaveOut(one.position()));
         for (Threshold bound : written.thresholds()) {
+            if (!left.thresholds().contains(bound)) {
+                context.leaveOut(bound.position());
+            }
             Optional<String> label = bound.scope().variant().filter(variant::has);
             if (label.flatMap(this::alone)
                     .filter(own -> own.kept.size() < all.size() && !own.makesSense(bound))

@@ -18,6 +18,7 @@ public final class ReadContext {
     private long seed;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private final List<SourcePosition> leftOut = new ArrayList<>();
 
     /**
      * Reads that failed, silent ones included; tells whether something below an object is broken.
@@ -70,6 +71,16 @@ public final class ReadContext {
     /** Notes what is no mistake and may surprise. */
     public void note(SourcePosition position, String text) {
         notes.add(new Note(position, text));
+    }
+
+    /** An expectation is no part of this variant. */
+    public void leaveOut(SourcePosition expectation) {
+        leftOut.add(expectation);
+    }
+
+    /** Where those stand. */
+    public List<SourcePosition> leftOut() {
+        return List.copyOf(leftOut);
     }
 
     /** All notes so far, in order of noting. */

@@ -48,7 +48,7 @@ record Doubts(
     private Optional<String> ofOutage(DoublePredicate isAlike) {
         long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
         if (untilNanos > window.untilNanos()) {
-            return Optional.empty();
+            return ofShortWindow(isAlike);
         }
         Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
         if (samples.endsInOutage(operation(), rest, thinkNanos())
@@ -68,6 +68,22 @@ record Doubts(
                         > 0)
                 .filter(outage -> !isAlike.test(outage.nanos()))
                 .map(outage -> "the run ends amid an outage of "
+                        + Measure.text(Metric.Unit.DURATION, outage.nanos()))
+                .findFirst();
+    }
+
+    /** A window that is too short for any other verdict does not answer for a longer outage. */
+    private Optional<String> ofShortWindow(DoublePredicate isAlike) {
+        if (!isAlike.test(window.untilNanos() - window.fromNanos())) {
+            return Optional.empty();
+        }
+        return samples
+                .silences(operation(), new Samples.Window(window.fromNanos(), endNanos))
+                .stream()
+                .filter(Silences.Silence::isOutage)
+                .filter(outage ->
+                        outage.fromNanos() < window.untilNanos() && !isAlike.test(outage.nanos()))
+                .map(outage -> "its window is shorter than the bound, and ends amid an outage of "
                         + Measure.text(Metric.Unit.DURATION, outage.nanos()))
                 .findFirst();
     }

@@ -301,7 +301,10 @@ public final class ThresholdEvaluator {
         return comparison == Bound.Comparison.MORE || comparison == Bound.Comparison.AT_LEAST;
     }
 
-    /** What ended the drain or the start whose duration is bounded, before that was done. */
+    /**
+     * What ended the drain, the start or the statement whose duration is bounded, before that was
+     * done.
+     */
     private Optional<String> cutShort(Threshold threshold, Windows.Named named) {
         if (!(threshold.metric() instanceof Metric.StepDuration)) {
             return Optional.empty();
@@ -312,9 +315,12 @@ public final class ThresholdEvaluator {
                         || step.verb() instanceof ProcessVerb.Restart)
                 .map(TimelineStep::id)
                 .toList();
+        List<String> all =
+                scenario.steps(named.step()).stream().map(TimelineStep::id).toList();
         return steps.stream()
-                .filter(step ->
-                        step.ending() == StepOutcome.Ending.OVERLAPPED && ids.contains(step.step()))
+                .filter(step -> step.ending() == StepOutcome.Ending.OVERLAPPED
+                                && ids.contains(step.step())
+                        || step.ending() == StepOutcome.Ending.UNKNOWN && all.contains(step.step()))
                 .map(StepOutcome::detail)
                 .findFirst();
     }
