@@ -228,6 +228,15 @@ class ExplainTest {
                 .isZero();
     }
 
+    @Test
+    void a_table_is_followed_in_all_its_ranges() {
+        Session session = new Session();
+
+        assertThat(session.run("explain", run, "--follow", "range=main.kv"))
+                .as(session.err())
+                .isZero();
+    }
+
     /** Who took part is known when the run was made again. */
     @Test
     void when_nobodyOfThatNameTookPart_then_itIsSaidWhoDidAndTheCodeIs2() {

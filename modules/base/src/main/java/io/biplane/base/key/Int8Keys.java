@@ -35,11 +35,17 @@ public final class Int8Keys {
 
     /** The range in which a key lies, from 1. */
     public static int rangeOf(long key, int ranges) {
-        int range = 1;
-        while (range < ranges && splitPoint(range, ranges) <= key) {
-            range++;
+        int first = 1;
+        int last = ranges;
+        while (first < last) {
+            int middle = (first + last) >>> 1;
+            if (key < splitPoint(middle, ranges)) {
+                last = middle;
+            } else {
+                first = middle + 1;
+            }
         }
-        return range;
+        return first;
     }
 
     /**

@@ -82,7 +82,7 @@ public final class Summary {
             if (same != null && result.stops().isEmpty()) {
                 line("    "
                         + style.plain(label + " took the same course as " + same
-                                + ", event by event: what differs had no effect"));
+                                + ", event by event: the clusters met no difference"));
             }
         }
     }

@@ -22,6 +22,7 @@ final class WithoutEffectNotesTest {
             bank                            | 4 | main.t/3 |
             bank                            | 4 | main.t   |
             bank                            | 3 | main.t/3 | is main.t/2
+            bank                       | 100000 | main.t/1 | is main.t/50001
             append                          | 4 | main.t/4 | is main.t/2
             append                          | 4 | main.t/3 |
             append, lists: 1                | 2 | main.t/1 | is main.t/2
@@ -49,6 +50,7 @@ final class WithoutEffectNotesTest {
             settings: { sql.defaults.statement_timeout: 1s } | settings: { sql.defaults.statement_timeout: 2s } |
             settings: { server.time_until_store_dead: 2m }   | ranges: 1 |
             cores: 4 | settings: { server.time_until_store_dead: 2m } | nodes go by the system
+            virtualized: false | settings: { server.time_until_store_dead: 2m } |
             cores: 4 | version: "25.1" | leaves 25.1 by itself
             cores: 4 | version: "25.1", settings: { cluster.auto_upgrade.enabled: true } |
             """)

@@ -286,11 +286,15 @@ record Known(
 
     /** What {@code system.tables} and {@code main.system} mean, unless a load has that name. */
     private Optional<RangeRef.SystemRange> ownTables(RangeRef.OfTable table) {
-        boolean isSystem = ("." + table.virtualCluster()).endsWith("." + SYSTEM);
+        boolean isSystem = isSystem(table);
         return Optional.of(isSystem ? RangeRef.SystemRange.TABLES : RangeRef.SystemRange.SYSTEM)
                 .filter(any -> table.table().equals(isSystem ? "tables" : SYSTEM)
                         && table.index() == 1
                         && !loadNames.contains(table.table()));
+    }
+
+    private static boolean isSystem(RangeRef.OfTable table) {
+        return ("." + table.virtualCluster()).endsWith("." + SYSTEM);
     }
 
     /** Reports a pinned range that does not exist. */
@@ -325,19 +329,18 @@ record Known(
     /** Ranges do not split, so a table with a new id lies behind all that were there. */
     private RangeRef.OfTable replaced(
             RangeRef.OfTable table, int index, int ranges, SourcePosition position) {
-        boolean isLast = loads.stream()
+        List<LoadSpec> beside = loads.stream()
                 .filter(load -> load.virtualCluster().equals(table.virtualCluster()))
-                .reduce((earlier, later) ->
-                        earlier.workload().isOwn() && !later.workload().isOwn() ? earlier : later)
-                .filter(last -> last.name().equals(table.table()))
-                .isPresent();
-        if (!isLast || index != ranges) {
+                .toList();
+        // The tables of workloads of the user's come behind the others.
+        boolean isLast = beside.get(beside.size() - 1).name().equals(table.table())
+                && beside.stream().noneMatch(load -> load.workload().isOwn());
+        if (!isSystem(table) && (!isLast || index != ranges)) {
             context.note(
                     position,
                     "load '" + table.table()
-                            + "' replaces its table, and each new one lies in the last range of the last load of '"
-                            + table.virtualCluster()
-                            + "'; let it be the last load, and name it without a number");
+                            + "' replaces its table, and each new one lies in the last range of the last table of '"
+                            + table.virtualCluster() + "', which this is not");
         }
         return new RangeRef.OfTable(table.virtualCluster(), table.table(), index);
     }

@@ -122,8 +122,7 @@ final class PinBinder {
             nodes.remove(node);
             nodes.add(0, node);
         });
-        boolean isWholeTable =
-                entry.key() instanceof RangeRef.OfTable && !entry.text().contains("/");
+        boolean isWholeTable = entry.key() instanceof RangeRef.OfTable table && !table.isNumbered();
         return new Pin(entry.key(), isWholeTable, nodes, entry.position());
     }
 }

@@ -152,7 +152,7 @@ public final class ScenarioBinder {
     private Scenario noted(Scenario scenario) {
         SettingCheck check = new SettingCheck(context);
         for (ClusterSpec cluster : scenario.clusters()) {
-            check.noteWhatMissesTheLoads(scenario, cluster);
+            check.noteMisplaced(scenario, cluster);
             check.noteReplication(scenario, cluster);
             cluster.virtualClusters().forEach(one -> check.noteAutoUpgrade(one, cluster));
         }

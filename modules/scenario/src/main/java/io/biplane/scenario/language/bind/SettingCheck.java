@@ -79,13 +79,6 @@ final class SettingCheck {
                             + ", so virtual cluster '" + virtualCluster + "' cannot set it",
                     "set it in the system virtual cluster: the cluster's own 'settings'");
         }
-        if (application && OF_NODES.contains(found.get().name())) {
-            context.note(
-                    position,
-                    "nodes go by the system virtual cluster's value of '"
-                            + found.get().name() + "', not by that of '" + virtualCluster
-                            + "'; set it in the cluster's own 'settings'");
-        }
         try {
             found.get().canonical(setting.value());
         } catch (RuntimeException wrong) {
@@ -117,40 +110,61 @@ final class SettingCheck {
         }
     }
 
-    /**
-     * Notes what the system virtual cluster sets for its own sessions, if the loads have none there
-     * and no other virtual cluster sets it: short forms of the language lead there.
-     */
-    void noteWhatMissesTheLoads(Scenario scenario, ClusterSpec cluster) {
-        String system = scenario.fullName(cluster, Known.SYSTEM);
-        List<String> loaded = cluster.virtualClusters().stream()
-                .map(one -> scenario.fullName(cluster, one.name()))
-                .filter(name -> hasLoad(scenario, name))
-                .toList();
-        if (!cluster.virtualized() || loaded.isEmpty() || hasLoad(scenario, system)) {
-            return;
+    /** A setting that a file or a step makes in a virtual cluster, by its full name. */
+    private record Made(String virtualCluster, SettingSpec setting) {}
+
+    private static List<Made> made(Scenario scenario, ClusterSpec cluster) {
+        List<Made> made = new ArrayList<>();
+        List<String> names = new ArrayList<>(List.of(scenario.fullName(cluster, Known.SYSTEM)));
+        cluster.settings().forEach(setting -> made.add(new Made(names.get(0), setting)));
+        for (VirtualClusterSpec one : cluster.virtualClusters()) {
+            String name = scenario.fullName(cluster, one.name());
+            names.add(name);
+            one.settings().forEach(setting -> made.add(new Made(name, setting)));
         }
-        List<SettingSpec> ofSystem = new ArrayList<>(cluster.settings());
-        Set<String> ofOthers = new TreeSet<>();
-        cluster.virtualClusters()
-                .forEach(one -> one.settings().forEach(own -> ofOthers.add(own.name())));
         for (TimelineStep step : scenario.timeline()) {
-            if (step.verb() instanceof AdminVerb.SetSetting set && set.refusal().isEmpty()) {
-                if (set.virtualCluster().equals(system)) {
-                    ofSystem.add(new SettingSpec(set.setting(), set.value(), step.position()));
-                } else {
-                    ofOthers.add(set.setting());
-                }
+            if (step.verb() instanceof AdminVerb.SetSetting set
+                    && set.refusal().isEmpty()
+                    && names.contains(set.virtualCluster())) {
+                made.add(new Made(
+                        set.virtualCluster(),
+                        new SettingSpec(set.setting(), set.value(), step.position())));
             }
         }
-        ofSystem.stream()
-                .filter(setting ->
-                        !ofOthers.contains(setting.name()) && isOfSessions(setting.name()))
-                .forEach(setting -> context.note(
-                        setting.position(),
-                        "each virtual cluster has its own '" + setting.name()
+        return made;
+    }
+
+    /**
+     * Notes a setting of the nodes in a virtual cluster, and one of sessions in the system's, where
+     * short forms of the language lead, if no load runs there and no other virtual cluster sets it.
+     */
+    void noteMisplaced(Scenario scenario, ClusterSpec cluster) {
+        String system = scenario.fullName(cluster, Known.SYSTEM);
+        Optional<String> loaded = cluster.virtualClusters().stream()
+                .map(one -> scenario.fullName(cluster, one.name()))
+                .filter(name -> hasLoad(scenario, name) && !hasLoad(scenario, system))
+                .findFirst();
+        List<Made> all = cluster.virtualized() ? made(scenario, cluster) : List.of();
+        List<String> ofOthers = all.stream()
+                .filter(made -> !made.virtualCluster().equals(system))
+                .map(made -> made.setting().name())
+                .toList();
+        for (Made made : all) {
+            String name = made.setting().name();
+            if (OF_NODES.contains(name) && !made.virtualCluster().equals(system)) {
+                context.note(
+                        made.setting().position(),
+                        "nodes go by the system virtual cluster's value of '" + name
+                                + "', not by that of '" + made.virtualCluster()
+                                + "'; set it in the cluster's own 'settings'");
+            } else if (loaded.isPresent() && !ofOthers.contains(name) && isOfSessions(name)) {
+                context.note(
+                        made.setting().position(),
+                        "each virtual cluster has its own '" + name
                                 + "', and this is the system's, where no load runs; for a load set it in '"
-                                + loaded.get(0) + "'"));
+                                + loaded.get() + "'");
+            }
+        }
     }
 
     private static boolean hasLoad(Scenario scenario, String virtualCluster) {

@@ -5,6 +5,7 @@ import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.ActorName;
@@ -363,6 +364,7 @@ final class VerbBinder {
     /** Of a virtual cluster that is meant by default. */
     private void noteIfIdle(Fields fields, String virtualCluster) {
         boolean isIdle = !known.loads().isEmpty()
+                && known.clusters().bound().stream().allMatch(ClusterSpec::virtualized)
                 && known.loads().stream()
                         .noneMatch(load -> load.virtualCluster().equals(virtualCluster));
         if (isIdle && !fields.has(VerbKeys.VIRTUAL_CLUSTER)) {

@@ -131,7 +131,7 @@ public final class Questions {
     private Ends range(Follow follow) throws NothingToFollow {
         Set<String> ids = log.rangeNames().entrySet().stream()
                 .filter(named -> named.getKey().equals(follow.name())
-                        || named.getValue().equals(follow.name()))
+                        || (named.getValue() + "/").startsWith(follow.name() + "/"))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (ids.isEmpty()) {

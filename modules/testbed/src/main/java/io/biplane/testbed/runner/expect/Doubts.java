@@ -72,17 +72,21 @@ record Doubts(
                 .findFirst();
     }
 
-    /** A window that is too short for any other verdict does not answer for a longer outage. */
+    /**
+     * Of a window that is too short for any other verdict. An outage that begins in its second half
+     * is taken for the next step's, which meets what is under way.
+     */
     private Optional<String> ofShortWindow(DoublePredicate isAlike) {
-        if (!isAlike.test(window.untilNanos() - window.fromNanos())) {
+        long nanos = window.untilNanos() - window.fromNanos();
+        if (!isAlike.test(nanos)) {
             return Optional.empty();
         }
         return samples
                 .silences(operation(), new Samples.Window(window.fromNanos(), endNanos))
                 .stream()
                 .filter(Silences.Silence::isOutage)
-                .filter(outage ->
-                        outage.fromNanos() < window.untilNanos() && !isAlike.test(outage.nanos()))
+                .filter(outage -> outage.fromNanos() < window.fromNanos() + nanos / 2
+                        && !isAlike.test(outage.nanos()))
                 .map(outage -> "its window is shorter than the bound, and ends amid an outage of "
                         + Measure.text(Metric.Unit.DURATION, outage.nanos()))
                 .findFirst();
