@@ -56,7 +56,10 @@ public final class LoadKeys {
             "Operations due per second over all clients; 100/s by default in the open model. In "
                     + "the closed model an upper limit.");
     public static final SchemaKey<Long> FROM = defaulted(
-            "from", new Drawable<>(Quantities.DURATION), "0s", "When the first operation is due.");
+            "from",
+            new Drawable<>(Quantities.DURATION),
+            "0s",
+            "When the first operation is due. The clients log in at zero all the same, and an earlier fault meets their idle sessions.");
     public static final SchemaKey<Long> UNTIL = optional(
             "until",
             new Drawable<>(Quantities.DURATION),

@@ -60,7 +60,7 @@ public final class VerbKeys {
     public static final VerbShape DRAIN = VerbShape.withShorthand(
             ProcessVerb.Drain.FACTS,
             "Moves sessions, then leases and leaderships, off a node, virtual clusters first. The "
-                    + "node stays up.",
+                    + "node stays up. Several nodes one after another.",
             NODE,
             WAIT,
             SHUTDOWN);
@@ -69,14 +69,14 @@ public final class VerbKeys {
             "version", Names.VERSION, "Release of the binary it boots; the one it had by default.");
     public static final VerbShape RESTART = VerbShape.withShorthand(
             ProcessVerb.Restart.FACTS,
-            "Ends the process if it still runs, at once, and boots the node.",
+            "Ends the process if it still runs, at once, and boots the node. Several that run go one after another; kill with for takes them together.",
             NODE,
             OTHER_VERSION,
             EXPECT_ERROR);
 
     public static final VerbShape ADD_NODE = VerbShape.withShorthand(
             ProcessVerb.AddNode.FACTS,
-            "Starts a node on a spare machine (spare_nodes), with the newest binary that a node has; it joins the cluster.",
+            "Starts a node on a spare machine (spare_nodes), with the newest binary that a node has; it joins the cluster. Several one after another.",
             NODE);
     public static final SchemaKey<Target> MOVED =
             required("node", new Drawable<>(TargetText.TARGET), "Node that moves.");
@@ -113,7 +113,9 @@ public final class VerbKeys {
             EXPECT_ERROR);
 
     public static final VerbShape STOP = VerbShape.withShorthand(
-            ProcessVerb.Stop.FACTS, "SIGTERM: the node drains, then its process ends.", NODE);
+            ProcessVerb.Stop.FACTS,
+            "SIGTERM: the node drains, then its process ends. Several nodes one after another; for counts from the end of the last.",
+            NODE);
     public static final VerbShape KILL = VerbShape.withShorthand(
             ProcessVerb.Kill.FACTS,
             "SIGKILL: the process is gone; what it had written stays.",
@@ -168,7 +170,7 @@ public final class VerbKeys {
             required("to", NODES_SHAPE, "Nodes that do not get them.");
     public static final VerbShape ONE_WAY = VerbShape.of(
             NetworkFault.OneWay.FACTS,
-            "Loses all packets from some nodes to others; the way back stays open.",
+            "Loses all packets from some nodes to others; those on the way back pass, though TCP soon stalls there too for want of acknowledgements.",
             FROM,
             TO);
     public static final VerbShape ISOLATE = VerbShape.withShorthand(
