@@ -371,9 +371,12 @@ class SeedsTest {
     void when_aFolderIsReplayed_then_itsLineKeepsTheFlags() throws Exception {
         String file = timeline("  - { at: 1s, pause: n1, for: 100ms }\n");
         session().run("run", file, "--seed", "3", "--swarm");
-        Session again = session();
-        again.run("replay", folder.resolve("store/latest").toString());
-        assertThat(again.out()).contains("--seed 3 --swarm");
+        Path first = folder.resolve("store/latest").toRealPath();
+        session().run("replay", first.toString());
+        assertThat(folder.resolve("store/latest").toRealPath()).isNotEqualTo(first);
+        assertThat(folder.resolve("store/latest/replay.txt"))
+                .content()
+                .contains("--seed 3 --swarm");
     }
 
     private String timeline(String steps) throws Exception {
