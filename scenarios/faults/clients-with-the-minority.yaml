@@ -27,6 +27,8 @@ horizon: 20s
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   sometimes: [lease_acquired]
-  during cut: { kv.unavailable: "> 6s" }
   # An attempt to connect that began during the cut sends again after 1, 2, 4 and 8 s.
   within 8s of cut: { kv.errors: 0, kv.unavailable: < 1s }
+  as_written:
+    # Under an epoch lease the holder goes on reading for longer.
+    during cut: { kv.unavailable: "> 6s" }
