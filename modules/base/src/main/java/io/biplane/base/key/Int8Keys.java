@@ -1,5 +1,7 @@
 package io.biplane.base.key;
 
+import io.biplane.base.random.SimRandom;
+
 import java.math.BigInteger;
 import java.util.stream.LongStream;
 
@@ -48,14 +50,9 @@ public final class Int8Keys {
         return first;
     }
 
-    /**
-     * Scatters numbers over all keys: SplitMix64's finalizer, a bijection, so they stay distinct.
-     */
+    /** Scatters numbers over all keys; they stay distinct. */
     public static long scattered(int number) {
-        long z = (number + 1) * 0x9e3779b97f4a7c15L;
-        z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
-        return z ^ (z >>> 31);
+        return SimRandom.mix((number + 1) * 0x9e3779b97f4a7c15L);
     }
 
     /** The {@code number}-th of so many keys at equal distances, from 0. */

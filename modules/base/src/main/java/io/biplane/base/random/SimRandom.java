@@ -46,7 +46,8 @@ public final class SimRandom {
         s3 = mix(state);
     }
 
-    private static long mix(long z) {
+    /** SplitMix64's finalizer: a bijection that scatters neighbouring numbers. */
+    public static long mix(long z) {
         long a = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
         long b = (a ^ (a >>> 27)) * 0x94d049bb133111ebL;
         return b ^ (b >>> 31);

@@ -286,15 +286,16 @@ record Known(
 
     /** What {@code system.tables} and {@code main.system} mean, unless a load has that name. */
     private Optional<RangeRef.SystemRange> ownTables(RangeRef.OfTable table) {
-        boolean isSystem = isSystem(table);
+        boolean isSystem = isSystem(table.virtualCluster());
         return Optional.of(isSystem ? RangeRef.SystemRange.TABLES : RangeRef.SystemRange.SYSTEM)
                 .filter(any -> table.table().equals(isSystem ? "tables" : SYSTEM)
                         && table.index() == 1
                         && !loadNames.contains(table.table()));
     }
 
-    private static boolean isSystem(RangeRef.OfTable table) {
-        return ("." + table.virtualCluster()).endsWith("." + SYSTEM);
+    /** Whether a name, with its cluster's or without, is that of a system virtual cluster. */
+    static boolean isSystem(String virtualCluster) {
+        return ("." + virtualCluster).endsWith("." + SYSTEM);
     }
 
     /** Reports a pinned range that does not exist. */
@@ -335,7 +336,7 @@ record Known(
         // The tables of workloads of the user's come behind the others.
         boolean isLast = beside.get(beside.size() - 1).name().equals(table.table())
                 && beside.stream().noneMatch(load -> load.workload().isOwn());
-        if (!isSystem(table) && (!isLast || index != ranges)) {
+        if (!isSystem(table.virtualCluster()) && (!isLast || index != ranges)) {
             context.note(
                     position,
                     "load '" + table.table()

@@ -69,9 +69,7 @@ final class SettingCheck {
                         "the simulation stores and shows setting '"
                                 + found.get().name() + "', and does not act on it; that waits for "
                                 + mechanism));
-        boolean application = !virtualCluster.equals(Known.SYSTEM)
-                && !virtualCluster.endsWith("." + Known.SYSTEM);
-        if (application && found.get().scope() != SettingScope.APPLICATION) {
+        if (!Known.isSystem(virtualCluster) && found.get().scope() != SettingScope.APPLICATION) {
             context.report(
                     position,
                     Problem.Kind.MEANING,
