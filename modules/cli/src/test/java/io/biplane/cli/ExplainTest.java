@@ -40,6 +40,15 @@ class ExplainTest {
         run = store.resolve("latest").toString();
     }
 
+    /** The folder of another scenario's run, whatever its verdict. */
+    private static Path run(String name, String text) throws Exception {
+        Path scenario =
+                Files.writeString(folder.resolve(name + ".yaml"), text, StandardCharsets.UTF_8);
+        Path store = folder.resolve(name);
+        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
+        return store.resolve("latest");
+    }
+
     private static void assertRefused(String reason, String... question) {
         String[] arguments = new String[question.length + 2];
         arguments[0] = "explain";
@@ -89,14 +98,13 @@ class ExplainTest {
     /** The balancer's checks come later than a node's end, and go on after it is back. */
     @Test
     void when_theLoadBalancerHasMarkedANodeDown_then_itIsToldOfThatInstant() throws Exception {
-        Path scenario = Files.writeString(
-                folder.resolve("down.yaml"),
-                CUT.replace("4s", "12s")
-                        .replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n2, for: 10s"),
-                StandardCharsets.UTF_8);
-        Path store = folder.resolve("down");
-        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
-        String latest = store.resolve("latest").toString();
+        String latest = run(
+                        "down",
+                        CUT.replace("4s", "12s")
+                                .replace(
+                                        "pause: leaseholder(main.kv), for: 1500ms",
+                                        "kill: n2, for: 10s"))
+                .toString();
         for (String at : List.of("2s", "10s")) {
             Session session = new Session();
             assertThat(session.run("explain", latest, "--at", at))
@@ -112,15 +120,12 @@ class ExplainTest {
     /** It was told as down while it voted. */
     @Test
     void when_aNodeIsOnItsWayBack_then_itIsToldAsStarting() throws Exception {
-        Path scenario = Files.writeString(
-                folder.resolve("back.yaml"),
-                CUT.replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n2, for: 1s"),
-                StandardCharsets.UTF_8);
-        Path store = folder.resolve("back");
-        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
+        Path latest = run(
+                "back",
+                CUT.replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n2, for: 1s"));
         Session session = new Session();
 
-        session.run("explain", store.resolve("latest").toString(), "--at", "2100ms");
+        session.run("explain", latest.toString(), "--at", "2100ms");
 
         assertThat(session.out()).contains("n2 is STARTING, since 2.000 s");
     }
@@ -128,17 +133,13 @@ class ExplainTest {
     @Test
     void when_aSchemaChangeWaitsForADeadNode_then_theInstantAndThePageSayWhoseLeaseItIs()
             throws Exception {
-        Path scenario = Files.writeString(
-                folder.resolve("ddl.yaml"),
+        Path latest = run(
+                "ddl",
                 CUT.replace("pause: leaseholder(main.kv), for: 1500ms", "kill: n4")
                         .replace("nodes: 3", "nodes: 4")
                         .replace(
                                 "kv, clients: 2, rate: 20/s, keys: 5",
-                                "records, clients: 1, rate: 10/s, schema_change_percent: 20, rows: 4, timeout: 20s"),
-                StandardCharsets.UTF_8);
-        Path store = folder.resolve("ddl");
-        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
-        Path latest = store.resolve("latest");
+                                "records, clients: 1, rate: 10/s, schema_change_percent: 20, rows: 4, timeout: 20s"));
         Session session = new Session();
 
         assertThat(session.run("explain", latest.toString(), "--at", "3900ms"))
@@ -174,13 +175,11 @@ class ExplainTest {
     /** Each variant has a history of its own, one longer than the other. */
     @Test
     void when_aVariantHasNoSuchOperation_then_itIsSaidAndNothingElseIsTold() throws Exception {
-        Path scenario = Files.writeString(
-                folder.resolve("rates.yaml"),
-                CUT.replace("timeline:", "compare: { load.kv.rate: [2/s, 20/s] }\ntimeline:"),
-                StandardCharsets.UTF_8);
-        Path store = folder.resolve("rates");
-        new Session().run("run", scenario.toString(), "-q", "-o", store.toString());
-        String latest = store.resolve("latest").toString();
+        String latest = run(
+                        "rates",
+                        CUT.replace(
+                                "timeline:", "compare: { load.kv.rate: [2/s, 20/s] }\ntimeline:"))
+                .toString();
         Session told = new Session();
         assertThat(told.run("explain", latest, "--op", "60")).as(told.err()).isEqualTo(0);
         assertThat(told.out())
