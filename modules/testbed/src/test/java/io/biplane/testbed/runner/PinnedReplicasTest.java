@@ -8,6 +8,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.ClusterConfig;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,5 +64,17 @@ class PinnedReplicasTest {
             }
         }
         assertThat(changed).containsExactly("n5 n4 n3", "n2 n1 n3", "n5 n4 n3");
+    }
+
+    /** It may make two tables, and the second would take the ranges of the next load. */
+    @Test
+    void the_tables_of_a_users_workload_come_behind_the_others() throws Exception {
+        String text = FILE.formatted(true, "")
+                .replace("kv: { workload: kv,", "own: { workload: shop.Orders,");
+        Scenario scenario = ScenarioFile.parse("own.yaml", text, Overrides.NONE)
+                .scenarios(1)
+                .get(0);
+
+        assertThat(Translation.tablesOf(scenario, "main")).containsExactly("other", "own");
     }
 }
