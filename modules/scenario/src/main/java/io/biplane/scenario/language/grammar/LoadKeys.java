@@ -35,7 +35,7 @@ public final class LoadKeys {
             "virtual_cluster",
             Names.NAME_TYPE,
             "main",
-            "Virtual cluster the clients connect to. A table in system has no range of its own: it lies in system.tables.");
+            "Virtual cluster the clients connect to. A table in system has no range of its own: it lies in system.tables, or without virtualization behind those of the other loads.");
     public static final SchemaKey<Integer> CLIENTS = defaulted(
             "clients",
             new Drawable<>(Quantities.count("client-count", 1, 10_000)),
