@@ -1,9 +1,11 @@
 package io.biplane.testbed.runner.swarm;
 
-import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.canary.Planting;
+import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.util.ArrayList;
@@ -11,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * How much a swarm has to have tried before it may say that all is well.
@@ -86,9 +87,13 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             });
             // A step of the same verb does not make up for one that is dead.
             if (faults > 0 && own.faults().values().stream().allMatch(count -> count > 0)) {
-                neverFired(own)
-                        .forEach(step -> missed.add(
-                                "faults: step " + step + " fired with no seed of " + file.path()));
+                fired(own).forEach((step, most) -> {
+                    if (most != Reach.Firing.DONE) {
+                        String how = most == Reach.Firing.NEVER ? " fired" : " took effect";
+                        missed.add(
+                                "faults: step " + step + how + " with no seed of " + file.path());
+                    }
+                });
             }
             if (sometimes > 0) {
                 neverJudged(own)
@@ -99,21 +104,38 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         }
 
         /** Of a swarm of one file; with a mark, of the steps that some seed had. */
-        private static List<String> neverFired(Swarm swarm) {
-            Map<String, Boolean> fired = new TreeMap<>();
+        private static Map<String, Reach.Firing> fired(Swarm swarm) {
+            Map<String, Reach.Firing> fired = new TreeMap<>();
             // What one seed has left out before a mark, all have.
             swarm.files().get(0).header().scenarios().stream()
                     .filter(written -> written.environment().fork().isEmpty())
-                    .forEach(written -> Reach.addFired(fired, written, new TreeSet<>()));
+                    .forEach(written -> Reach.addFired(fired, written, step -> Reach.Firing.NEVER));
             swarm.runs()
                     .forEach(run -> run.reach()
                             .fired()
-                            .forEach((step, has) -> fired.merge(step, has, Boolean::logicalOr)));
-            return fired.keySet().stream().filter(step -> !fired.get(step)).toList();
+                            .forEach((step, has) -> fired.merge(step, has, Reach.Firing::or)));
+            return fired;
         }
 
-        private static String name(Threshold bound, String variant) {
-            return "'" + bound.text() + "' by" + (variant.isEmpty() ? "" : " in " + variant);
+        private static String name(String expectation, String variant) {
+            return "'" + expectation + "' by" + (variant.isEmpty() ? "" : " in " + variant);
+        }
+
+        private static void addJudged(Map<String, Boolean> isJudged, SeedRun.Variant variant) {
+            for (ThresholdResult bound : variant.thresholds()) {
+                isJudged.merge(
+                        name(bound.threshold().text(), variant.label()),
+                        bound.outcome() != Outcome.UNKNOWN,
+                        Boolean::logicalOr);
+            }
+            for (CheckResult check : variant.checks()) {
+                if (check.kind() == CheckResult.Kind.STEP) {
+                    isJudged.merge(
+                            name(check.name(), variant.label()),
+                            check.outcome() != Outcome.UNKNOWN,
+                            Boolean::logicalOr);
+                }
+            }
         }
 
         /** Of a swarm of one file. */
@@ -122,17 +144,13 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             // A seed leaves a bound out with its step, so all seeds may have.
             for (Scenario written : swarm.files().get(0).header().scenarios()) {
                 written.thresholds()
-                        .forEach(bound ->
-                                isJudged.put(name(bound, written.variant().label()), false));
+                        .forEach(bound -> isJudged.put(
+                                name(bound.text(), written.variant().label()), false));
             }
             swarm.runs().stream()
                     .flatMap(run -> run.run().stream())
                     .flatMap(run -> run.variants().stream())
-                    .forEach(variant -> variant.thresholds()
-                            .forEach(bound -> isJudged.merge(
-                                    name(bound.threshold(), variant.label()),
-                                    bound.outcome() != Outcome.UNKNOWN,
-                                    Boolean::logicalOr)));
+                    .forEach(variant -> addJudged(isJudged, variant));
             return isJudged.keySet().stream()
                     .filter(bound -> !isJudged.get(bound))
                     .toList();

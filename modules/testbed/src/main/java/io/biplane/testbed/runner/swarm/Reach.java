@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
  * @param fired of each step that the run had, by the id that the file gives it and its variant,
- *     whether it came to fire; with {@code safety_only} of those that try the cluster
+ *     what became of it; with {@code safety_only} of those that try the cluster
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -40,7 +41,7 @@ public record Reach(
         Map<String, List<String>> unseen,
         Map<String, Long> buggified,
         Map<String, Long> outages,
-        Map<String, Boolean> fired) {
+        Map<String, Firing> fired) {
     /** A run of which nothing is known. */
     public static final Reach NONE = new Reach(
             new TreeMap<>(),
@@ -63,6 +64,18 @@ public record Reach(
         NO_CALM,
         /** Every load was served again. */
         SERVED
+    }
+
+    /** What became of a step. The least comes first. */
+    public enum Firing {
+        NEVER,
+        /** It is there to try the cluster, and has left it as it was. */
+        WITHOUT_EFFECT,
+        DONE;
+
+        Firing or(Firing other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
     }
 
     public Reach {
@@ -151,25 +164,34 @@ public record Reach(
                 variant.trace().endedAtNanos());
     }
 
-    private static Map<String, Boolean> fired(RunResult result) {
-        Map<String, Boolean> fired = new TreeMap<>();
+    private static Map<String, Firing> fired(RunResult result) {
+        Map<String, Firing> fired = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
-            Set<String> begun = variant.course().faults().stream()
-                    .map(FaultWindow::step)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            addFired(fired, scenarioOf(variant, result), begun);
+            Set<String> begun = ids(variant.course().faults().stream());
+            Set<String> effective = ids(effective(variant));
+            addFired(fired, scenarioOf(variant, result), step -> {
+                if (!begun.contains(step.id())) {
+                    return Firing.NEVER;
+                }
+                // A heal has nothing to do where a seed has left its fault out.
+                boolean isIdle = step.disturbs() && !effective.contains(step.id());
+                return isIdle ? Firing.WITHOUT_EFFECT : Firing.DONE;
+            });
         }
         return fired;
     }
 
-    /** @param begun ids of the steps that have fired */
-    static void addFired(Map<String, Boolean> fired, Scenario scenario, Set<String> begun) {
+    private static Set<String> ids(Stream<FaultWindow> windows) {
+        return windows.map(FaultWindow::step).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    static void addFired(
+            Map<String, Firing> fired, Scenario scenario, Function<TimelineStep, Firing> firing) {
         String label = scenario.variant().label();
         String with = label.isEmpty() ? "" : " with " + label;
         scenario.timeline().stream()
                 .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
-                .forEach(step -> fired.merge(
-                        step.group() + with, begun.contains(step.id()), Boolean::logicalOr));
+                .forEach(step -> fired.merge(step.group() + with, firing.apply(step), Firing::or));
     }
 
     private static Map<String, List<String>> unseen(RunResult result, ChangesSeen byAny) {

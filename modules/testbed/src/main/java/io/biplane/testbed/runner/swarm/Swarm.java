@@ -206,6 +206,14 @@ public record Swarm(
         return counts;
     }
 
+    /** How many runs are of files that have a verb. */
+    public int runsWith(String verb) {
+        return files.stream()
+                .filter(file -> file.verbs(step -> true).contains(verb))
+                .mapToInt(file -> only(file).runs().size())
+                .sum();
+    }
+
     /** Which state changes the runs saw, and during which faults. */
     public ChangeCoverage changes() {
         Set<String> verbs = new TreeSet<>();

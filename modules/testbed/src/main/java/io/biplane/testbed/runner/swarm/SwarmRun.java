@@ -130,6 +130,24 @@ public record SwarmRun(
         return run.flatMap(known -> known.failures().stream().findFirst());
     }
 
+    /** Labels of the variants that came to their end with that; none where nothing is compared. */
+    private List<String> brokenVariants() {
+        return run.stream()
+                .flatMap(known -> known.variants().stream())
+                .filter(variant -> !variant.label().isEmpty()
+                        && failure().filter(variant::has).isPresent())
+                .map(SeedRun.Variant::label)
+                .toList();
+    }
+
+    /** The worst thing that was broken, and in which variants, in words. */
+    public Optional<String> failureWords() {
+        String where = brokenVariants().stream()
+                .map(label -> " [" + label + "]")
+                .collect(Collectors.joining());
+        return failure().map(worst -> worst + where);
+    }
+
     /** The first check or bound that is undecided, and why; empty unless it has run out so. */
     public Optional<String> undecided() {
         return run.filter(any -> verdict == Verdict.RAN_OUT).flatMap(SwarmRun::firstUndecided);

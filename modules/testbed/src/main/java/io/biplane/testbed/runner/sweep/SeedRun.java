@@ -74,6 +74,11 @@ public record SeedRun(
             thresholds = List.copyOf(thresholds);
         }
 
+        /** Whether it has a failure of that kind. */
+        public boolean has(FailureClass failure) {
+            return FailureClass.of(checks, thresholds).anyMatch(failure::equals);
+        }
+
         /**
          * The longest time any of its loads was unavailable: all its operations, not one kind, of
          * which there may have been none for a while.
