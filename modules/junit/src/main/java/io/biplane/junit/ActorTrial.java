@@ -100,6 +100,11 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                 thrown.add(new TestMistake("the test lets no time pass, so nothing"
                         + " happened: call run(\"10s\") of an injected SimClock"));
             }
+            simulation
+                    .hosts()
+                    .forEach(host -> host.stalledPaths()
+                            .forEach((path, wasMet) ->
+                                    own.add("there was an actor " + path + " to stall", wasMet)));
             TrialResult result = thrown.isEmpty()
                     ? TrialResult.held(seed)
                     : TrialResult.thrown(test, seed, Optional.empty(), thrown.get(0));

@@ -36,6 +36,44 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void an_outage_may_be_awaited_and_so_may_its_end(Chaos chaos, SimClock clock, Load load) {
+        Fault paused = chaos.pause("all_nodes");
+        Load during = load.since(clock.now().plusMillis(10));
+        clock.await(() -> during.unavailable().toMillis() > 200).within("400ms");
+        assertThat(during.unavailable()).isLessThan(Duration.ofMillis(250));
+        paused.heal();
+        Load after = load.since(clock.now());
+        clock.await(() -> after.slowest().toMillis() < 200).within("400ms");
+
+        assertThat(after.acknowledged()).isPositive();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_fault_of_a_role_that_nobody_has_returns_when_it_has_begun(Chaos chaos, Cluster cluster) {
+        chaos.kill("leaseholder(main.kv)");
+        Fault second = chaos.kill("leaseholder(main.kv)");
+
+        assertThat(cluster.nodes()).filteredOn(node -> node.isRunning()).hasSize(1);
+        second.heal();
+        assertThat(cluster.nodes()).filteredOn(node -> node.isRunning()).hasSize(2);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void errors_since_a_fault_have_what_it_met_under_way(Chaos chaos, SimClock clock, Load load) {
+        chaos.inject("slow_disk: { node: all_nodes, sync: 100ms }");
+        clock.run("500ms");
+        Load before = load.since(clock.now());
+        chaos.kill("all_nodes");
+        Load behind = load.since(clock.now());
+        clock.run("100ms");
+
+        assertThat(load.errors())
+                .isPositive()
+                .isEqualTo(before.errors())
+                .isEqualTo(behind.errors());
+    }
+
+    @BiplaneTest(seeds = 1)
     void statements_go_past_a_node_that_stands_still_or_is_cut_off(Chaos chaos, Sql sql) {
         Fault paused = chaos.pause("n1");
         assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);

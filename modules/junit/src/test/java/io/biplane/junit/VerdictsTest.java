@@ -17,6 +17,7 @@ import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.workload.ClientOperation;
@@ -269,6 +270,56 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void awaits_a_latency(Load load, Chaos chaos, SimClock clock) {
+            chaos.pause("all_nodes");
+            Load after = load.since(clock.now());
+            clock.run("100ms");
+            clock.await(() -> after.p99().toMillis() < 900).within("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void awaits_service(Load load, Chaos chaos, SimClock clock) {
+            chaos.kill("all_nodes");
+            Load after = load.since(clock.now().plusMillis(10));
+            clock.run("100ms");
+            clock.await(() -> after.unavailable().toMillis() < 900).within("200ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", "horizon=1s", "timeline=[{ at: 800ms, pause: all_nodes }]"})
+        void asks_before_the_story(Load load, SimClock clock) {
+            clock.run("500ms");
+            assertThat(load.errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "expect={}",
+                    "horizon=1s",
+                    "timeline=[]",
+                    "load.kv.until=400ms",
+                    "load.more={ workload: bank, clients: 1, rate: 5/s }"
+                })
+        void asks_who_has_stopped(Load load, Chaos chaos, SimClock clock) {
+            clock.run("600ms");
+            chaos.inject("pause: all_nodes, for: 100ms");
+            clock.run("200ms");
+            assertThat(load.errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        void stalls_nobody(Simulation simulation) {
+            boot(simulation, Behaviors.empty());
+            simulation.host("a").begin(new HostFault.StalledActor("/user/chlid"));
+            simulation.host("a").begin(new HostFault.StalledActor("/user/child"));
+            simulation.runFor(1);
+        }
+
+        @BiplaneTest(seeds = 1)
         void lost_for_refused(Chaos chaos, Sql sql) {
             sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
             chaos.stallDisk("all_nodes");
@@ -428,6 +479,11 @@ class VerdictsTest {
             closed_and_waiting    | one of three waits
             given_up              | Load.ENDLESS: clients of kv have given up after their timeout of 500ms
             outage_outlasts_the_load | Load.ENDLESS: load kv has ended amid an outage
+            awaits_a_latency      | had not come by
+            awaits_service        | had not come by
+            asks_before_the_story | the test asked what clients got when a fault had begun
+            asks_who_has_stopped  | and they had not stopped before it
+            stalls_nobody         | with none of 1 seeds there was an actor /user/chlid to stall
             times_of_the_future   | that the test asks about at VerdictsTest.java:
             future_by_a_helper    | , called at VerdictsTest.java:
             no_load_and_caught    | there is no load 'nope'

@@ -4,12 +4,15 @@ import io.biplane.junit.instance.TestMistake;
 
 /**
  * What happens to the cluster. Nodes are named as in scenario files: {@code n2},
- * {@code leaseholder(main.kv)}, {@code any_node}, {@code [n1, n2]}.
+ * {@code leaseholder(main.kv)}, {@code any_node}, {@code [n1, n2]}. Two steps with
+ * {@code follower(main.kv)} mean the same node for as long as that runs and follows.
  */
 public interface Chaos {
     /**
      * Begins now any step that a scenario file can have, written without trigger and id:
-     * {@code slow_disk: { node: n2, sync: 100ms }, for: 5s}.
+     * {@code slow_disk: { node: n2, sync: 100ms }, for: 5s}. If nobody has a role that it names, as
+     * no node is {@code leaseholder(main.kv)} right after that was killed, time passes until one
+     * has, 10 s at most.
      *
      * @throws TestMistake with what is wrong with it; for a fault behind the scenario's horizon,
      *     too

@@ -22,7 +22,8 @@ public interface Load {
 
     /**
      * Operations that failed, or got no answer within the load's timeout. One that still waits is
-     * none yet: an outage shows in {@link #unavailable} first.
+     * none yet: an outage shows in {@link #unavailable} first. A stretch that begins together with
+     * a fault also has those that the fault met under way, unless they had waited for a second.
      */
     long errors();
 

@@ -43,25 +43,34 @@ final class RunChaos implements Chaos {
             read(test, id, step);
             return leftOut(test);
         }
-        List<DisruptedNode> before =
-                nodes().map(SimNode::location).map(DisruptedNode::new).toList();
-        List<SimNode> running = nodes().filter(SimNode::isRunning).toList();
         TimelineStep read = read(test, id, typed.get());
         refuseWhatNobodyFeels(test, read);
-        begin(test, test.trace().begins(read));
-        // Who switches a machine off answers for it, also if its process was gone before.
-        List<Taken> down = before.stream()
-                .filter(node -> !node.isKept() || running.contains(node.machine()))
-                .map(DisruptedNode::machine)
-                .filter(node -> !node.isRunning())
-                .map(Taken::new)
-                .toList();
+        List<Taken> down = takenBy(() -> begin(test, test.trace().begins(read)));
+        // Else the test would go on to judge a fault that has not begun.
+        while (test.run().waitsForRole(id)) {
+            down = takenBy(() -> test.runUntil(test.nowNanos() + RunClock.LOOK_NANOS));
+        }
         if (!down.isEmpty()) {
             return new Down(down, Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(read, window(read).isEmpty())
                 : new Lasting(read);
+    }
+
+    /** The nodes that go down while some time passes. */
+    private static List<Taken> takenBy(Runnable passing) {
+        List<DisruptedNode> before =
+                nodes().map(SimNode::location).map(DisruptedNode::new).toList();
+        List<SimNode> running = nodes().filter(SimNode::isRunning).toList();
+        passing.run();
+        // Who switches a machine off answers for it, also if its process was gone before.
+        return before.stream()
+                .filter(node -> !node.isKept() || running.contains(node.machine()))
+                .map(DisruptedNode::machine)
+                .filter(node -> !node.isRunning())
+                .map(Taken::new)
+                .toList();
     }
 
     private static boolean healsWhatIsOmitted(RunningTest test, String step) {

@@ -8,6 +8,37 @@ final class RunClock implements SimClock {
     /** As often as the interface says. */
     static final long LOOK_NANOS = 10_000_000L;
 
+    /**
+     * Times of a stretch in which no operation has ended well yet. They lie between what has been
+     * waited so far and for ever, so a wait for a short one would be over at once.
+     */
+    static final class OpenTimes {
+        private boolean wereAsked;
+        private boolean areEndless;
+
+        /** Whether the test, which asks for one, is told the longest that it may come to. */
+        boolean ask() {
+            wereAsked = true;
+            return areEndless;
+        }
+
+        private boolean holdsEitherWay(BooleanSupplier condition) {
+            boolean wereAskedOutside = wereAsked;
+            wereAsked = false;
+            boolean holds = condition.getAsBoolean();
+            if (holds && wereAsked && !areEndless) {
+                areEndless = true;
+                try {
+                    holds = condition.getAsBoolean();
+                } finally {
+                    areEndless = false;
+                }
+            }
+            wereAsked |= wereAskedOutside;
+            return holds;
+        }
+    }
+
     @Override
     public Duration now() {
         return Duration.ofNanos(RunningTest.here().nowNanos());
@@ -28,7 +59,8 @@ final class RunClock implements SimClock {
             RunningTest test = RunningTest.here();
             Duration from = now();
             Duration limit = Duration.ofNanos(RunningTest.nanos(duration));
-            if (!test.runUntil(condition, limit.toNanos(), LOOK_NANOS)) {
+            BooleanSupplier isSure = () -> test.openTimes().holdsEitherWay(condition);
+            if (!test.runUntil(isSure, limit.toNanos(), LOOK_NANOS)) {
                 throw new AssertionError("what was awaited from "
                         + seconds(from)
                         + " on had not come by "

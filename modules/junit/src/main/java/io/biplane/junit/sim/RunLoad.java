@@ -1,6 +1,7 @@
 package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
+import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
  * @param place where the test has said so, as words: each such stretch has to have operations
  */
 record RunLoad(Optional<String> name, long fromNanos, String place) implements Load {
+    /** Our choice: the time of a hundred steps that a test begins one behind the other. */
+    private static final long AT_ONCE_NANOS = 100 * TestTrace.STEP_NANOS;
+
     RunLoad(Optional<String> name) {
         this(name, 0, "");
     }
@@ -65,6 +69,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     private OperationTotal claimed(Samples all) {
         OperationTotal total = all.total("", window());
         claim("was due", total.ok() + total.errors() > 0);
+        RunningTest.here().judgesClients(spec().arrivals().untilNanos());
         return total;
     }
 
@@ -72,6 +77,9 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         OperationTotal total = claimed(withWaiting().withWaitsFrom(fromNanos));
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
+        }
+        if (total.ok() == 0 && RunningTest.here().openTimes().ask()) {
+            return ENDLESS;
         }
         long nanos = figure.applyAsLong(total.response());
         long timeoutNanos = spec().timeoutNanos();
@@ -102,7 +110,22 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     @Override
     public long errors() {
         claimed(withWaiting());
-        return samples().withErrorsFrom(fromNanos).total("", window()).errors();
+        return withCaught(samples())
+                .withErrorsFrom(fromNanos)
+                .total("", window())
+                .errors();
+    }
+
+    /** A stretch that begins with a fault has what that met under way, as a bound of a file has. */
+    private Samples withCaught(Samples all) {
+        if (RunningTest.here()
+                .faultsBeganAtNanos()
+                .noneMatch(at -> Math.abs(at - fromNanos) < AT_ONCE_NANOS)) {
+            return all;
+        }
+        Samples caught = all.copy();
+        caught.setCalms(List.of(new Samples.Window(0, fromNanos)));
+        return caught;
     }
 
     @Override
@@ -119,6 +142,10 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     public Duration unavailable() {
         Samples all = withWaiting();
         claimed(all);
+        if (all.acknowledged("", window()) == 0
+                && RunningTest.here().openTimes().ask()) {
+            return ENDLESS;
+        }
         LoadSpec load = spec();
         Samples.Window loaded = new Samples.Window(fromNanos, load.arrivals().untilNanos());
         boolean isAwaited = all.total("", window()).unanswered()

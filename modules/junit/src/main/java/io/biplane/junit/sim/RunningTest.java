@@ -10,13 +10,17 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.driven.DrivenRun;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The run that a test leads on this thread. */
@@ -33,6 +37,8 @@ public final class RunningTest {
 
     /** What fails the test though it returns: claims that were broken, waits without an end. */
     private final List<AssertionError> complaints = new ArrayList<>();
+
+    private final RunClock.OpenTimes openTimes = new RunClock.OpenTimes();
 
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
@@ -198,6 +204,34 @@ public final class RunningTest {
     /** What the test does to its run. */
     TestTrace trace() {
         return trace;
+    }
+
+    RunClock.OpenTimes openTimes() {
+        return openTimes;
+    }
+
+    /** When the steps began that try the cluster, the file's and the test's. */
+    LongStream faultsBeganAtNanos() {
+        return Stream.concat(run().scenario().timeline().stream(), trace.begun().stream())
+                .filter(TimelineStep::disturbs)
+                .flatMap(step -> run().window(step.id()).stream())
+                .mapToLong(FaultWindow::fromNanos);
+    }
+
+    /**
+     * The test asks how clients have fared. It may ask too early, as the file's steps go on when it
+     * has returned, or about the wrong load.
+     *
+     * @param untilNanos when those clients stop
+     */
+    void judgesClients(long untilNanos) {
+        OptionalLong first = faultsBeganAtNanos().min();
+        if (first.isPresent()
+                || run().scenario().timeline().stream().anyMatch(TimelineStep::disturbs)) {
+            claims.add(
+                    "the test asked what clients got when a fault had begun, and they had not stopped before it",
+                    first.isPresent() && first.getAsLong() < untilNanos);
+        }
     }
 
     Claims claims() {

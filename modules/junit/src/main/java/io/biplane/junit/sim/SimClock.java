@@ -20,7 +20,9 @@ public interface SimClock {
     /** What is waited for. */
     interface Await {
         /**
-         * Looks every 10 virtual milliseconds.
+         * Looks every 10 virtual milliseconds. A time of a {@link Load} of which no operation has
+         * ended well yet may still come to anything: the condition is then asked a second time, and
+         * has to be true with {@link Load#ENDLESS} too.
          *
          * @param duration {@code 5s}
          * @throws AssertionError when it is not true by then; the time of statements that the

@@ -28,6 +28,9 @@ public final class StalledActors {
     /** By path: to be scheduled when the actor goes on. */
     private final Map<String, Mailbox> waiting = new TreeMap<>();
 
+    /** Paths of those that have had something to do while they were stalled. */
+    private final Set<String> held = new TreeSet<>();
+
     /** None, until a fault of the machine says so. */
     public StalledActors(EventLoop loop, HostFaults faults) {
         this.loop = loop;
@@ -48,7 +51,13 @@ public final class StalledActors {
             return false;
         }
         waiting.put(path, mailbox);
+        held.add(path);
         return true;
+    }
+
+    /** Whether an actor of that path has ever had to wait. */
+    public boolean hasHeld(String path) {
+        return held.contains(path);
     }
 
     private void faultsChanged() {

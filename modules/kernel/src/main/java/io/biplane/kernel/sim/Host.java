@@ -22,7 +22,9 @@ import io.biplane.kernel.loop.EventLoop;
 import io.biplane.kernel.network.Endpoint;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -41,6 +43,9 @@ public final class Host {
     private final MachineClock clock;
     private final SimDisk disk;
     private final StalledActors stalledActors;
+
+    /** Paths that faults have stalled, and whether an actor had one when such a fault began. */
+    private final Map<String, Boolean> stalled = new TreeMap<>();
     /** The process that runs; null when none does. */
     private SimProcess process;
     /** Its actor system; null when none runs. */
@@ -224,7 +229,17 @@ public final class Host {
      * and ends meanwhile.
      */
     public ActiveFault begin(HostFault fault) {
+        if (fault instanceof HostFault.StalledActor stall) {
+            stalled.merge(stall.path(), hasActor(stall.path()), Boolean::logicalOr);
+        }
         return faults.begin(fault);
+    }
+
+    /** The paths that faults have stalled so far, and whether an actor had each meanwhile. */
+    public Map<String, Boolean> stalledPaths() {
+        Map<String, Boolean> met = new TreeMap<>(stalled);
+        met.replaceAll((path, wasThere) -> wasThere || stalledActors.hasHeld(path));
+        return met;
     }
 
     /** The faults in force on this machine, in the order they were begun. */

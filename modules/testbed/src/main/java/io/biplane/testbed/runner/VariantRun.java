@@ -359,6 +359,11 @@ final class VariantRun implements AutoCloseable {
         }
 
         @Override
+        public boolean waitsForRole(String step) {
+            return executor.waitsForRole(step);
+        }
+
+        @Override
         public boolean keepsNode(String step) {
             return executor.keepsNode(step);
         }

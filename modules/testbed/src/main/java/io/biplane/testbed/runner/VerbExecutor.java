@@ -52,6 +52,9 @@ final class VerbExecutor {
     /** All so far; a fault that waited when one meant it does not begin. */
     private final List<Remedy.Heal> heals = new ArrayList<>();
 
+    /** Ids of the steps that wait for somebody to have a role. */
+    private final Set<String> seeking = new TreeSet<>();
+
     /** Whether the run is at its end: steps that still wait do not begin. */
     private boolean isOver;
 
@@ -216,6 +219,7 @@ final class VerbExecutor {
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
         BooleanSupplier isHealed = isHealedFromNow(step);
+        seeking.add(step.id());
         waiting.until(
                 () -> {
                     if (!isOver) {
@@ -229,6 +233,7 @@ final class VerbExecutor {
                             || world.simulation().nowNanos() >= deadline;
                 },
                 () -> {
+                    seeking.remove(step.id());
                     if (isOver) {
                         return;
                     }
@@ -245,6 +250,11 @@ final class VerbExecutor {
                         admit(firing);
                     }
                 });
+    }
+
+    /** Whether a step has fired, and nobody has a role that it names. */
+    boolean waitsForRole(String stepId) {
+        return seeking.contains(stepId);
     }
 
     /** Gives the nodes that this starts. A remedy finds in force what it is there to end. */

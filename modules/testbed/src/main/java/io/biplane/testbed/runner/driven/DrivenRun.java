@@ -37,6 +37,9 @@ public interface DrivenRun {
     /** When a step began and was over, by its id; empty while it has not begun. */
     Optional<FaultWindow> window(String step);
 
+    /** Whether a step, by its id, waits for a node to have a role; none does for over 10 s. */
+    boolean waitsForRole(String step);
+
     /** Whether a step, by its id, still keeps a node down or drained: a heal would start that. */
     boolean keepsNode(String step);
 
