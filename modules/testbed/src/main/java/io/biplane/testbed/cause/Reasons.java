@@ -282,7 +282,27 @@ public final class Reasons {
                 .filter(none ->
                         none.nanosWithin(step.fromNanos(), step.untilNanos()) >= step.nanos() / 2)
                 .map(none -> unchecked(none, load))
-                .orElseGet(() -> machines.of(step, Kind.SESSION));
+                .orElseGet(() -> login(step, troubles.facts().addressOf(load)));
+    }
+
+    /** With nothing wrong about its gateway, a login waits for the range that has the users. */
+    private List<Cause> login(Step step, String virtualCluster) {
+        List<Cause> chain = new ArrayList<>(machines.of(step, Kind.SESSION));
+        String system = SimClusters.beside(virtualCluster, "system");
+        String range = virtualCluster + (virtualCluster.equals(system) ? ".tables" : ".system");
+        long from = step.fromNanos();
+        if (chain.size() == 1 && !machine(step).isEmpty()) {
+            leases.longestGap(List.of(range), from, step.untilNanos())
+                    .filter(gap -> gap.nanosWithin(from, step.untilNanos()) >= step.nanos() / 2)
+                    .ifPresent(gap -> {
+                        chain.addAll(one(
+                                step,
+                                Kind.LEASE,
+                                "a server's first login reads the users from " + range));
+                        chain.addAll(leases.of(gap));
+                    });
+        }
+        return chain;
     }
 
     /** Whoever was down last left the load balancer without a node. */
