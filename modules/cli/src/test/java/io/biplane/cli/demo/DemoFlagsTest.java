@@ -125,6 +125,36 @@ class DemoFlagsTest {
     }
 
     @Test
+    void when_aTransactionIsBegunAtThePrompt_then_nothingBehindItIsCarriedOut() {
+        Session session = new Session();
+        assertThat(session.run("demo", "--nodes", "1", "-e", "BEGIN", "-e", "SELECT 41 + 1"))
+                .isEqualTo(1);
+        assertThat(session.out()).contains("BEGIN does nothing here").doesNotContain("(1 row)");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_linesAreTypedWhileTimeIsPaused_then_eachKnowsOfThoseBefore() {
+        Session session = new Session().withInput("""
+                \\fault move_node: { node: n1, to: n4 }
+                \\time run 15s
+                \\time pause
+                CREATE TABLE t (k INT PRIMARY KEY)
+                INSERT INTO t VALUES (7)
+                \\demo add
+                \\demo add
+                \\time run 5s
+                \\fault pause n2
+                \\time run 10ms
+                \\q
+                """);
+        assertThat(session.run("demo", "--nodes", "3")).as(session.err()).isZero();
+        assertThat(session.out())
+                .contains("INSERT 0 1", "over: add_node n5", "no machine is left", "pause n2")
+                .doesNotContain("over: pause");
+    }
+
+    @Test
     void when_theUserPressesCtrlC_then_theDemoEndsThoughNothingWasTyped() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         try (PipedOutputStream keyboard = new PipedOutputStream()) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,9 @@ final class DemoCommands implements ConsoleCommand {
             + " decommission N    nodes";
 
     private static final Pattern NODE = Pattern.compile("([a-z]+)\\s+n?(\\d{1,3})");
+
+    /** Steps that are typed at one instant begin a microsecond apart. Our choice. */
+    private static final long BEGINNING_NANOS = 1_000_000L;
 
     /** The scenario language's verb for each word. */
     private static final Map<String, String> VERBS = new LinkedHashMap<>();
@@ -37,10 +41,17 @@ final class DemoCommands implements ConsoleCommand {
     private final SimCluster cluster;
     private final StepReader steps;
 
+    /** As the cluster begins; a machine that a founder has left later cannot join. */
+    private final List<SimNode> spares;
+
+    /** By machine, when a step was typed that may not have begun, as time is paused. */
+    private final Map<String, Long> addedAtNanos = new TreeMap<>();
+
     DemoCommands(LiveRun run, StepReader steps) {
         this.run = run;
         this.cluster = run.clusters().all().get(0);
         this.steps = steps;
+        this.spares = cluster.machines().stream().filter(cluster::isSpare).toList();
     }
 
     @Override
@@ -65,9 +76,14 @@ final class DemoCommands implements ConsoleCommand {
     }
 
     private void add(Answer answer) {
-        Optional<SimNode> spare =
-                cluster.machines().stream().filter(cluster::isSpare).findFirst();
+        long nowNanos = run.simulation().nowNanos();
+        addedAtNanos.values().removeIf(at -> nowNanos - at > BEGINNING_NANOS);
+        Optional<SimNode> spare = spares.stream()
+                .filter(cluster::isSpare)
+                .filter(machine -> !addedAtNanos.containsKey(machine.name()))
+                .findFirst();
         if (spare.isPresent()) {
+            addedAtNanos.put(spare.get().name(), nowNanos);
             FaultCommand.begin(run, steps, "add_node " + spare.get().name(), answer);
         } else {
             answer.error("no machine is left");

@@ -6,6 +6,8 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.runner.LiveRun;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,11 @@ final class TimeCommand implements ConsoleCommand {
     private boolean isPaused;
     /** {@code \time max} is on. */
     private boolean isMax;
+
+    /** The {@code \time run} that goes on; one at most. */
+    private final List<Running> running = new ArrayList<>(1);
+
+    private record Running(Simulation.ControlEvent end, Answer answer) {}
 
     TimeCommand(LiveRun run, Tempo tempo) {
         this.run = run;
@@ -56,6 +63,7 @@ final class TimeCommand implements ConsoleCommand {
         } else if (step.matches()) {
             step(step.group(1) == null ? 1 : Integer.parseInt(step.group(1)), answer);
         } else if (rest.equals("max")) {
+            endRun();
             isMax = true;
             pace = "as fast as it goes while a client waits, x1 otherwise";
             tempo.speed(1);
@@ -77,12 +85,14 @@ final class TimeCommand implements ConsoleCommand {
 
     private void pause(Answer answer) {
         isPaused = true;
+        endRun();
         tempo.pause();
         answer.last(now());
     }
 
     private void step(int count, Answer answer) {
         isPaused = true;
+        endRun();
         tempo.pause();
         tempo.step(count);
         answer.last(now());
@@ -93,6 +103,7 @@ final class TimeCommand implements ConsoleCommand {
             answer.error("slower than x" + SLOWEST + " is a pause");
             return;
         }
+        endRun();
         isMax = false;
         pace = "x" + (factor == Math.rint(factor) ? String.valueOf((long) factor) : factor);
         tempo.hurry(Hurry.NEVER);
@@ -104,17 +115,26 @@ final class TimeCommand implements ConsoleCommand {
     private void runFor(String duration, Answer answer) {
         try {
             long nanos = DurationText.parse(duration);
+            endRun();
             tempo.resume();
             tempo.hurry(Hurry.ALWAYS);
-            simulation.after(nanos, () -> {
-                tempo.hurry(isMax ? Hurry.FOR_CLIENTS : Hurry.NEVER);
-                if (isPaused) {
-                    tempo.pause();
-                }
-                answer.last(now());
-            });
+            running.add(new Running(simulation.after(nanos, this::endRun), answer));
         } catch (BadValue wrong) {
             answer.error("'" + duration + "' is no duration such as 60s or 5m");
         }
+    }
+
+    /** Its time is over, or another pace is asked for. */
+    private void endRun() {
+        if (running.isEmpty()) {
+            return;
+        }
+        Running over = running.remove(0);
+        over.end().cancel();
+        tempo.hurry(isMax ? Hurry.FOR_CLIENTS : Hurry.NEVER);
+        if (isPaused) {
+            tempo.pause();
+        }
+        over.answer().last(now());
     }
 }

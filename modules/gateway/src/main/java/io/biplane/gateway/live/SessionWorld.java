@@ -29,6 +29,7 @@ final class SessionWorld implements AutoCloseable {
     private final LiveRun run;
     private final Border border;
     private final Console console;
+    private final News news = new News();
 
     /**
      * Boots everything; drives the simulation to the session's zero.
@@ -38,7 +39,6 @@ final class SessionWorld implements AutoCloseable {
      */
     SessionWorld(SessionPlan plan, Function<SimCluster, Tempo> tempo) {
         Scenario scenario = scenario(plan);
-        News news = new News();
         this.run = new LiveRun(scenario, news);
         SimCluster cluster = run.clusters().all().get(0);
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
@@ -88,6 +88,8 @@ final class SessionWorld implements AutoCloseable {
 
     @Override
     public void close() {
+        // What ends with the processes has not been healed.
+        news.taker = text -> {};
         run.close();
     }
 

@@ -105,6 +105,25 @@ class StepReaderTest {
     }
 
     @Test
+    void what_was_typed_before_is_taken_for_no_mistake_of_order() throws InvalidScenario {
+        StepReader steps = reader(SCENARIO.replace("kill: n1", "isolate: n1"), 0);
+        steps.read(1_000_000_000L, "restart n2");
+
+        assertThat(steps.read(9_000_000_000L, "kill n2").id()).isEqualTo("fault-2");
+    }
+
+    @Test
+    void a_drained_node_that_may_have_ended_itself_can_be_drained_again() throws InvalidScenario {
+        StepReader steps = reader(SCENARIO.replace("kill: n1", "isolate: n1"), 0);
+        steps.read(1_000_000_000L, "drain n3");
+        assertThatThrownBy(() -> steps.read(2_000_000_000L, "drain n3"))
+                .hasMessageContaining("it is drained");
+        steps.read(3_000_000_000L, "disk_full: n3, for: 5s");
+
+        assertThat(steps.read(20_000_000_000L, "drain n3").id()).isEqualTo("fault-3");
+    }
+
+    @Test
     void what_steps_of_the_file_may_have_done_is_not_refused() throws InvalidScenario {
         StepReader restarted = reader(SCENARIO.replace("kill: n1", "restart: n1"), 0);
         restarted.read(0, "kill n1");

@@ -3,6 +3,7 @@ package io.biplane.scenario.language.bind;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -55,9 +56,12 @@ final class NodeWalk {
 
     private final List<TimelineStep> steps;
     private final ReadContext context;
+    private final boolean isTyped;
     private final Map<String, Status> statuses = new TreeMap<>();
 
-    NodeWalk(List<TimelineStep> steps, ReadContext context) {
+    /** @param isTyped whether the steps so far have happened in their order, and more may follow */
+    NodeWalk(List<TimelineStep> steps, ReadContext context, boolean isTyped) {
+        this.isTyped = isTyped;
         this.steps = steps;
         this.context = context;
     }
@@ -156,7 +160,8 @@ final class NodeWalk {
 
     private State require(Event event, Status before, State after) {
         boolean again = before.state() == State.DRAINED
-                && (event.effect() == Effect.DRAINS || event.effect() == Effect.DRAINS_AND_ENDS);
+                && (event.effect() == Effect.DRAINS || event.effect() == Effect.DRAINS_AND_ENDS)
+                && !mayHaveEndedItself(event);
         boolean needsProcess = !(event.step().verb() instanceof ProcessVerb.Wipe
                 || event.step().verb() instanceof ProcessVerb.PowerOff);
         boolean isInterruption =
@@ -172,6 +177,17 @@ final class NodeWalk {
                     "restart it in between");
         }
         return after;
+    }
+
+    /** The end of such a fault starts the node again, which is drained no more then. */
+    private boolean mayHaveEndedItself(Event event) {
+        return steps.stream()
+                .filter(step -> step.verb() instanceof MachineFault.OfDisk
+                        || step.verb() instanceof MachineFault.OfClock)
+                .filter(step -> !(step.trigger() instanceof StepTrigger.At at)
+                        || at.atNanos() < event.atNanos())
+                .anyMatch(step ->
+                        targets(step).stream().anyMatch(target -> target.mayBe(event.node())));
     }
 
     private State resume(Event event, Status before) {
@@ -191,7 +207,8 @@ final class NodeWalk {
                 .filter(other ->
                         other.node().equals(event.node()) && other.atNanos() > event.atNanos())
                 .toList();
-        boolean swapped = untouched
+        boolean swapped = !isTyped
+                && untouched
                 && event.step().verb() instanceof ProcessVerb.Restart restart
                 && restart.version().isEmpty()
                 && !later.isEmpty()

@@ -50,6 +50,9 @@ public final class ScenarioBinder {
     private final Identity identity;
     private final List<TimelineStep> beside;
 
+    /** Whether the steps come one by one while a run goes on, so that more may follow. */
+    private final boolean isTyped;
+
     /**
      * What the file itself does not say.
      *
@@ -62,11 +65,17 @@ public final class ScenarioBinder {
 
     /** A binding that leaves its problems in {@code context}, whose seed is the identity's. */
     public ScenarioBinder(Identity identity, ReadContext context) {
-        this(identity, context, List.of());
+        this(identity, context, List.of(), false);
     }
 
-    /** The same of a text whose run has other steps {@code beside} those that it has itself. */
+    /** The same of the steps typed so far into a run that has others {@code beside} them. */
     public ScenarioBinder(Identity identity, ReadContext context, List<TimelineStep> beside) {
+        this(identity, context, beside, true);
+    }
+
+    private ScenarioBinder(
+            Identity identity, ReadContext context, List<TimelineStep> beside, boolean isTyped) {
+        this.isTyped = isTyped;
         this.beside = List.copyOf(beside);
         this.identity = identity;
         this.context = context;
@@ -114,7 +123,7 @@ public final class ScenarioBinder {
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
         if (isSound(fields, all) && !fields.isBroken(ScenarioKeys.BUDGET) && !budget.movesSteps()) {
-            new NodeWalk(written, context).check(beside);
+            new NodeWalk(written, context, isTyped).check(beside);
         }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);
