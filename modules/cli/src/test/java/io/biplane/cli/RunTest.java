@@ -239,7 +239,7 @@ class RunTest {
         assertThat(folder.resolve("store/latest/junit.xml"))
                 .content()
                 .as("what it has not reached")
-                .contains("failures=\"0\"");
+                .contains("failures=\"0\"", "errors=\"1\"", "<error type=\"biplane.Interrupted\"");
     }
 
     @Test

@@ -413,9 +413,11 @@ class SeedsTest {
         assertThat(first.run("run", file.toString(), "--seeds", "1..2")).isEqualTo(1);
         assertThat(first.out()).containsPattern("kv.availability = 100% .*100.00% +1\n");
         Path before = folder.resolve("store/latest").toRealPath();
-        session().run("run", file.toString(), "--seeds", "2..3");
+        session().run("run", file.toString(), "--seeds", "2..3", "--set", "load.kv.keys=50");
         Session compare = session();
         compare.run("compare", before.toString(), folder.resolve("store/latest").toString());
-        assertThat(compare.out()).containsPattern("1000x before.* [0-9]\\.[0-9]{2}x ");
+        assertThat(compare.out())
+                .containsPattern("1000x before.* [0-9]\\.[0-9]{2}x ")
+                .contains("the scenario's text differs", "load.kv.keys=50");
     }
 }

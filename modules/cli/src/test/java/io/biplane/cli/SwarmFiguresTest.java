@@ -83,6 +83,34 @@ class SwarmFiguresTest {
                 .contains("faults: step b fired with no seed");
     }
 
+    /**
+     * This seed has all steps; the second pause finds no node, and the kill cuts the statement off.
+     */
+    @Test
+    void so_do_a_step_that_has_no_effect_and_rows_that_nobody_has_seen() throws Exception {
+        assertThat(summary(
+                        "{ at: 1s, id: a, pause: n1, for: 100ms }, { at: 2s, id: dead, kill: n1, for: 1s },"
+                                + " { at: 2100ms, id: b, pause: any_node, for: 100ms },"
+                                + " { at: 1999900us, id: ask, sql: { statement: SELECT 1, rows: [7] } }",
+                        "--seeds 1..1 --gate --floor canary=0 --floor served=0",
+                        3))
+                .contains(
+                        "faults: step b took effect with no seed",
+                        "there was nothing to judge 'step ask' by");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_broken_run_is_told_with_its_variant() throws Exception {
+        summary(
+                "{ at: 1s, id: a, pause: n1, for: 100ms }, { at: 2s, id: ask, sql: { statement: SELECT 1, rows: [1] } }",
+                "--seeds 1..1 --set compare={timeline.ask.sql.statement:[VALUES(1),VALUES(7)]}",
+                1);
+        assertThat(folder.resolve("store/latest/junit.xml"))
+                .content()
+                .contains("rows were # [statement=VALUES(7)]\"");
+    }
+
     /** These seeds draw the first pause alone. */
     @Test
     void a_step_that_every_seed_leaves_out_misses_it_too() throws Exception {

@@ -233,4 +233,38 @@ class UsageTest {
         assertThat(ExitCode.of(RunVerdict.INTERRUPTED).number()).isEqualTo(130);
         assertThat(ExitCode.of(RunVerdict.INCONCLUSIVE).number()).isEqualTo(3);
     }
+
+    @Test
+    void when_variantsDiffer_then_eachOutputSaysWhichIsMeant(@TempDir Path folder)
+            throws Exception {
+        Files.writeString(folder.resolve("a.yaml"), """
+                scenario: one step meets another node in each variant
+                clusters: { e: { nodes: 2, replication: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s, read_percent: 100 } }
+                timeline:
+                  - { at: 200ms, id: short, pause: n1, for: 100ms }
+                  - { at: 500ms, id: long, pause: n1, for: 300ms }
+                  - { when: dead(n1), id: never, mark: m }
+                compare: { timeline.short.pause: [n1, n2] }
+                warmup: 0s
+                horizon: 1s
+                """);
+        session.with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        assertThat(session.runIn(folder, "run ./a.yaml --annotate github")).isEqualTo(3);
+        assertThat(session.out())
+                .containsPattern("during long kv read +[0-9][^-\n]+, 0 +[0-9][^-\n]+, 0\n")
+                .containsPattern("::error .*::undecided: pause=n2, step never never fired");
+        assertThat(folder.resolve("store/latest/report.html")).content().contains(">during short<");
+        assertThat(folder.resolve("store/latest/junit.xml"))
+                .content()
+                .containsPattern(
+                        "testcase [^>]* name=\"step never never fired[^\"]* \\[pause=n2]\"");
+
+        Session json = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+        assertThat(json.runIn(folder, "run ./a.yaml --seeds 1..1 --annotate github --format json"))
+                .isEqualTo(3);
+        assertThat(json.out()).doesNotContain("::error");
+        assertThat(json.err()).contains("::undecided: 1 of 1 seeds; see why by biplane replay ");
+    }
 }

@@ -243,9 +243,7 @@ final class ScenarioRunner {
             if (Files.isRegularFile(results)) {
                 environment.out().print(read(results));
             }
-            return;
-        }
-        if (!flags.hasJsonRows()) {
+        } else if (!flags.hasJsonRows()) {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
             summary.end(result, report(folder), replay, wallNanos);
@@ -278,6 +276,6 @@ final class ScenarioRunner {
 
     /** Tells a code host what all files have broken; a file that runs alone does so itself. */
     void annotate() {
-        CodeHost.tell(annotations.sorted(), environment);
+        CodeHost.tell(annotations.sorted(), environment, flags.isJson() || flags.hasJsonRows());
     }
 }

@@ -5,6 +5,7 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.report.console.Annotation;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +52,13 @@ public final class CodeHost {
         }
     }
 
-    /** The same on standard output. */
-    public static void tell(List<Annotation> found, CliEnvironment environment) {
-        tell(found, environment, line -> environment.out().print(line + "\n"));
-        environment.out().flush();
+    /**
+     * The same on standard output; where that has JSON on standard error, which GitHub reads too.
+     */
+    public static void tell(List<Annotation> found, CliEnvironment environment, boolean isJson) {
+        PrintStream out = isJson ? environment.err() : environment.out();
+        tell(found, environment, line -> out.print(line + "\n"));
+        out.flush();
     }
 
     /** False when the file cannot be written, which costs no result. */

@@ -93,6 +93,7 @@ public final class SweepRunner {
                 console.started(headers.with(seeds.seeds().get(0)), seeds.text());
             }
             Sweep sweep = sweeper.run(seeds, headers, new Watch(console, startedAt));
+            SweepFiles.writeSource(file.text(), sweep.header(), folder.path());
             write(sweep, folder);
             print(sweep, folder, console, environment.nanos().getAsLong() - startedAt);
             return sweep.isPartial() ? ExitCode.INTERRUPTED : exitCode(sweep);
@@ -155,11 +156,11 @@ public final class SweepRunner {
         if (flags.isJson()) {
             Path summary = folder.path().resolve(SweepFiles.SUMMARY);
             environment.out().print(Files.readString(summary, StandardCharsets.UTF_8));
-            return;
+        } else {
+            console.summary(sweep, flags.isFull());
+            Path report = folder.told(SweepFiles.PAGE, isAlone);
+            console.end(sweep, Optional.of(report.toString()), wallNanos);
         }
-        console.summary(sweep, flags.isFull());
-        Path report = folder.told(SweepFiles.PAGE, isAlone);
-        console.end(sweep, Optional.of(report.toString()), wallNanos);
         if (isAnnotating) {
             annotations.add(sweep);
             if (isAlone) {
@@ -181,6 +182,6 @@ public final class SweepRunner {
 
     /** Tells a code host what all files have broken; a file that runs alone does so itself. */
     public void annotate() {
-        CodeHost.tell(annotations.sorted(), environment);
+        CodeHost.tell(annotations.sorted(), environment, flags.isJson());
     }
 }

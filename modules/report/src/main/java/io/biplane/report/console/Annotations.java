@@ -4,6 +4,7 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.swarm.Swarm;
@@ -37,7 +38,8 @@ public final class Annotations {
         CHECK,
         STEP,
         THRESHOLD,
-        ABSENCE;
+        ABSENCE,
+        UNDECIDED;
 
         static Kind of(CheckResult check) {
             return switch (check.kind()) {
@@ -79,7 +81,7 @@ public final class Annotations {
 
         private record Ranked(Found found, Annotation annotation) {}
 
-        /** One for each expectation that a variant broke. */
+        /** One for each expectation that a variant broke, and for what leaves it inconclusive. */
         public void add(RunResult result) {
             for (VariantResult variant : result.variants()) {
                 Annotations ofVariant = new Annotations();
@@ -88,12 +90,46 @@ public final class Annotations {
                         variant.findings().thresholds(),
                         named(variant.variant().label()));
                 ofVariant.found(1).forEach(found -> all.add(new Ranked(found, found.alone())));
+                if (variant.verdict() == RunVerdict.INCONCLUSIVE) {
+                    addUndecided(variant, head(result.header().file()));
+                }
             }
         }
 
-        /** One for each expectation that was broken with some seeds. */
+        private void addUndecided(VariantResult variant, SourcePosition head) {
+            String which = named(variant.variant().label());
+            variant.findings().checks().stream()
+                    .filter(check -> check.outcome() == Outcome.UNKNOWN)
+                    .forEach(check -> addUndecided(
+                            check.position(), which + check.name() + ": " + check.detail()));
+            variant.findings().thresholds().stream()
+                    .filter(bound -> bound.outcome() == Outcome.UNKNOWN)
+                    .forEach(bound -> addUndecided(
+                            bound.threshold().position(),
+                            which + bound.threshold().text() + ": " + bound.measured()));
+            variant.findings().notes().forEach(note -> addUndecided(head, which + note));
+        }
+
+        private void addUndecided(SourcePosition position, String why) {
+            Found found =
+                    new Found(new Broken(Kind.UNDECIDED, position, "undecided"), List.of(why), 1);
+            all.add(new Ranked(found, found.alone()));
+        }
+
+        /**
+         * One for each expectation that was broken with some seeds, and one for those undecided.
+         */
         public void add(Sweep sweep) {
             found(sweep).forEach(found -> all.add(new Ranked(found, found.counted())));
+            List<SeedRun> open = sweep.runs().stream()
+                    .filter(run -> run.ending() == SeedRun.Ending.INCONCLUSIVE)
+                    .toList();
+            if (!open.isEmpty()) {
+                addUndecided(
+                        head(sweep.header().file()),
+                        open.size() + " of " + sweep.runs().size() + " seeds; see why by "
+                                + sweep.replayCommand(open.get(0).seed()));
+            }
         }
 
         /** All so far, the most relevant first. */
@@ -115,16 +151,19 @@ public final class Annotations {
         Stream<Annotation> diverged = swarm.diverged().stream()
                 .limit(1)
                 .map(run -> new Annotation(
-                        new SourcePosition(run.file(), 1, 1, ""),
+                        head(run.file()),
                         "seed " + run.seed() + " took another course in another process"));
         Stream<Annotation> broken = swarm.files().stream()
                 .flatMap(file -> found(swarm.sweep(file)).stream())
                 .sorted(MOST_RELEVANT_FIRST)
                 .map(Found::counted);
-        Stream<Annotation> absent = missed.stream()
-                .map(words ->
-                        new Annotation(new SourcePosition(fileOf(words, swarm), 1, 1, ""), words));
+        Stream<Annotation> absent =
+                missed.stream().map(words -> new Annotation(head(fileOf(words, swarm)), words));
         return Stream.of(diverged, broken, absent).flatMap(some -> some).toList();
+    }
+
+    private static SourcePosition head(String file) {
+        return new SourcePosition(file, 1, 1, "");
     }
 
     private static String fileOf(String words, Swarm swarm) {
@@ -149,7 +188,7 @@ public final class Annotations {
             if (run.isStopped()) {
                 Broken stop = new Broken(
                         Kind.CRASH,
-                        new SourcePosition(sweep.header().file(), 1, 1, ""),
+                        head(sweep.header().file()),
                         run.failures().get(0).toString());
                 ofSweep.add(stop, seed + run.crash());
                 // A seed tells one stop, however many of its variants have stopped.

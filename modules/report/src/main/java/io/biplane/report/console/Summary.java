@@ -16,11 +16,9 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -370,36 +368,35 @@ public final class Summary {
                 variant -> head.append(Rows.format(" %34s", variant.variant().label())));
         rows.add(head.toString());
         // Variants may part: what one has alone stands alone.
-        Set<String> named = new LinkedHashSet<>();
-        for (VariantResult variant : variants) {
-            for (Phase phase : variant.traffic().phases()) {
-                phase.operations().stream()
-                        .filter(Summary::wasAnyDue)
-                        .forEach(total -> named.add(name(phase, total)));
-            }
-        }
-        named.forEach(name -> rows.add(sideBySideRow(variants, name)));
+        List<Map<String, OperationTotal>> columns =
+                variants.stream().map(variant -> column(variant, variants)).toList();
+        columns.stream()
+                .flatMap(column ->
+                        column.keySet().stream().filter(name -> wasAnyDue(column.get(name))))
+                .distinct()
+                .forEach(name -> rows.add(sideBySideRow(columns, name)));
         rows.forEach(this::line);
+    }
+
+    private static Map<String, OperationTotal> column(
+            VariantResult variant, List<VariantResult> all) {
+        Map<String, OperationTotal> column = new LinkedHashMap<>();
+        variant.phasesAmong(all)
+                .forEach((name, phase) -> phase.operations()
+                        .forEach(total -> column.put(
+                                name + " " + total.load() + " " + total.operation(), total)));
+        return column;
     }
 
     private static boolean wasAnyDue(OperationTotal total) {
         return total.ok() + total.errors() > 0;
     }
 
-    private static String name(Phase phase, OperationTotal total) {
-        return phase.name() + " " + total.load() + " " + total.operation();
-    }
-
-    private String sideBySideRow(List<VariantResult> variants, String name) {
+    private String sideBySideRow(List<Map<String, OperationTotal>> columns, String name) {
         StringBuilder row = new StringBuilder(Rows.format("    %-44s", style.plain(name)));
-        for (VariantResult variant : variants) {
-            String figures = variant.traffic().phases().stream()
-                    .flatMap(phase -> phase.operations().stream()
-                            .filter(total -> name(phase, total).equals(name)))
-                    .findFirst()
-                    .map(Summary::inShort)
-                    .orElse("-");
-            row.append(Rows.format(" %34s", figures));
+        for (Map<String, OperationTotal> column : columns) {
+            row.append(Rows.format(
+                    " %34s", column.containsKey(name) ? inShort(column.get(name)) : "-"));
         }
         return row.toString();
     }

@@ -50,8 +50,7 @@ public final class SwarmConsole {
         if (!options.rows() || run.verdict() == SwarmRun.Verdict.HELD) {
             return;
         }
-        String what =
-                run.failure().map(FailureClass::toString).or(run::undecided).orElse("");
+        String what = run.failureWords().or(run::undecided).orElse("");
         line(options.style()
                 .plain(Rows.format(
                                 "%-8s %s seed %d  %s%s",

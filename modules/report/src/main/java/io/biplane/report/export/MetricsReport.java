@@ -1,6 +1,7 @@
 package io.biplane.report.export;
 
 import io.biplane.report.export.MetricFamily.Type;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -63,33 +65,70 @@ public final class MetricsReport implements ReportWriter {
     private record OfVariant(
             Map<String, MetricFamily> families, Map<String, String> labels, VariantResult result) {
         void write() {
-            result.traffic().ticks().forEach(this::tick);
+            Set<String> begun = new TreeSet<>();
+            for (Tick tick : result.traffic().ticks()) {
+                if (begun.add(tick.load() + " " + tick.operation())) {
+                    // Without them a rate is missing, and not zero, until the first answer.
+                    seconds().stream()
+                            .filter(at -> at < tick.atNanos())
+                            .forEach(at -> totals(tick, 0, 0, at));
+                }
+                tick(tick);
+            }
             result.course().series().forEach(this::causes);
+            result.course().lanes().stream()
+                    .filter(lane -> lane.kind() == Lane.Kind.LIVENESS)
+                    .map(OfVariant::clusterOf)
+                    .distinct()
+                    .forEach(this::cluster);
+            result.course().faults().stream().filter(FaultWindow::lasting).forEach(this::fault);
+        }
+
+        private void cluster(String cluster) {
             lanes(
+                    cluster,
                     Lane.Kind.LEASE,
                     "replicas_leaseholders",
                     "Ranges whose lease a node holds.",
                     "ranges_unavailable",
                     "Ranges whose lease nobody holds.");
             lanes(
+                    cluster,
                     Lane.Kind.LEADER,
                     "replicas_leaders",
                     "Ranges whose Raft leader a node is.",
                     "biplane_ranges_leaderless",
                     "Ranges without a Raft leader.");
-            liveNodes();
-            result.course().faults().stream().filter(FaultWindow::lasting).forEach(this::fault);
+            liveNodes(cluster);
         }
 
-        private void tick(Tick tick) {
+        private static String clusterOf(Lane ofNode) {
+            return SimClusters.nameIn(ofNode.subject());
+        }
+
+        /** @param cluster empty where there is only one */
+        private Map<String, String> of(String cluster) {
+            return cluster.isEmpty() ? new LinkedHashMap<>(labels) : with("cluster", cluster);
+        }
+
+        private Map<String, String> of(Tick tick) {
             Map<String, String> of = with("tenant", tick.virtualCluster());
             of.put("load", tick.load());
             of.put("operation", tick.operation());
-            String at = timestamp(tick.atNanos());
+            return of;
+        }
+
+        private void totals(Tick of, long ok, long errors, long atNanos) {
             counter("biplane_operations", "Operations that ended ok.")
-                    .add(of, String.valueOf(tick.okTotal()), at);
+                    .add(of(of), String.valueOf(ok), timestamp(atNanos));
             counter("biplane_errors", "Operations that failed, or whose outcome is unknown.")
-                    .add(of, String.valueOf(tick.errorsTotal()), at);
+                    .add(of(of), String.valueOf(errors), timestamp(atNanos));
+        }
+
+        private void tick(Tick tick) {
+            totals(tick, tick.okTotal(), tick.errorsTotal(), tick.atNanos());
+            Map<String, String> of = of(tick);
+            String at = timestamp(tick.atNanos());
             LatencySummary latency = tick.latency();
             if (latency.count() > 0) {
                 quantile(of, "0.5", latency.p50Nanos(), at);
@@ -112,8 +151,7 @@ public final class MetricsReport implements ReportWriter {
 
         /** Buckets are finer than a second. The last value, at the run's end, is the total. */
         private void causes(Series series) {
-            Map<String, String> of =
-                    series.cluster().isEmpty() ? labels : with("cluster", series.cluster());
+            Map<String, String> of = of(series.cluster());
             MetricFamily counter = counter("biplane_" + series.name(), series.explanation());
             long total = 0;
             int next = 0;
@@ -130,8 +168,13 @@ public final class MetricsReport implements ReportWriter {
 
         /** Who has how many ranges, and how many nobody has. */
         private void lanes(
-                Lane.Kind kind, String held, String heldHelp, String missing, String missingHelp) {
-            List<Lane> lanes = lanes(kind);
+                String cluster,
+                Lane.Kind kind,
+                String held,
+                String heldHelp,
+                String missing,
+                String missingHelp) {
+            List<Lane> lanes = lanes(cluster, kind);
             TreeSet<String> nodes = new TreeSet<>();
             lanes.forEach(lane -> lane.segments().forEach(segment -> nodes.add(segment.value())));
             for (long at : lanes.isEmpty() ? List.<Long>of() : seconds()) {
@@ -143,20 +186,23 @@ public final class MetricsReport implements ReportWriter {
                     nobody += holder.isEmpty() ? 1 : 0;
                     counts.computeIfPresent(holder, (node, count) -> count + 1);
                 }
-                counts.forEach((node, count) -> gauge(held, heldHelp)
-                        .add(with("node_id", nodeId(node)), String.valueOf(count), timestamp(at)));
-                gauge(missing, missingHelp).add(labels, String.valueOf(nobody), timestamp(at));
+                counts.forEach((node, count) -> {
+                    Map<String, String> of = of(cluster);
+                    of.put("node_id", nodeId(node));
+                    gauge(held, heldHelp).add(of, String.valueOf(count), timestamp(at));
+                });
+                gauge(missing, missingHelp).add(of(cluster), String.valueOf(nobody), timestamp(at));
             }
         }
 
-        private void liveNodes() {
-            List<Lane> lanes = lanes(Lane.Kind.LIVENESS);
+        private void liveNodes(String cluster) {
+            List<Lane> lanes = lanes(cluster, Lane.Kind.LIVENESS);
             for (long at : lanes.isEmpty() ? List.<Long>of() : seconds()) {
                 long live = lanes.stream()
                         .filter(lane -> LIVE_STATES.contains(valueAt(lane, at)))
                         .count();
                 gauge("liveness_livenodes", "Nodes whose liveness records have not run out.")
-                        .add(labels, String.valueOf(live), timestamp(at));
+                        .add(of(cluster), String.valueOf(live), timestamp(at));
             }
         }
 
@@ -171,9 +217,10 @@ public final class MetricsReport implements ReportWriter {
             }
         }
 
-        private List<Lane> lanes(Lane.Kind kind) {
+        private List<Lane> lanes(String cluster, Lane.Kind kind) {
             return result.course().lanes().stream()
                     .filter(lane -> lane.kind() == kind)
+                    .filter(lane -> cluster.isEmpty() || lane.subject().startsWith(cluster + "."))
                     .toList();
         }
 
@@ -201,7 +248,7 @@ public final class MetricsReport implements ReportWriter {
         }
 
         private static String nodeId(String node) {
-            return node.matches("n[0-9]+") ? node.substring(1) : node;
+            return node.replaceFirst("^(?:.*\\.)?n([0-9]+)$", "$1");
         }
 
         private static String timestamp(long atNanos) {

@@ -1,10 +1,13 @@
 package io.biplane.report.page;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.RunVerdict;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -15,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import javax.xml.stream.XMLOutputFactory;
@@ -23,8 +27,9 @@ import javax.xml.stream.XMLStreamWriter;
 
 /**
  * {@code junit.xml} as surefire writes it: one suite a variant, one case a check and a threshold.
- * An undecided one is skipped. The failure message begins with the command that shows it again. A
- * case's time is the virtual time of the run, so that equal runs give equal files.
+ * An undecided one is skipped, and a variant that was interrupted or never began has an error. The
+ * failure message begins with the command that shows it again. A case's time is the virtual time of
+ * the run, so that equal runs give equal files.
  */
 public final class JunitReport implements ReportWriter {
     private record Case(String name, Outcome outcome, String detail, String place) {}
@@ -42,8 +47,13 @@ public final class JunitReport implements ReportWriter {
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeCharacters("\n");
             xml.writeStartElement("testsuites");
-            for (VariantResult variant : result.variants()) {
-                suite(xml, result, variant);
+            for (Scenario asked : result.header().scenarios()) {
+                Optional<VariantResult> ran = result.variants().stream()
+                        .filter(one -> one.variant().equals(asked.variant()))
+                        .findFirst();
+                if (ran.isPresent() || result.verdict() == RunVerdict.INTERRUPTED) {
+                    suite(xml, result, asked.variant(), ran);
+                }
             }
             xml.writeCharacters("\n");
             xml.writeEndElement();
@@ -56,31 +66,51 @@ public final class JunitReport implements ReportWriter {
         Files.writeString(folder.resolve("junit.xml"), text.toString(), StandardCharsets.UTF_8);
     }
 
-    private static void suite(XMLStreamWriter xml, RunResult result, VariantResult variant)
+    /** @param ran empty when it never began */
+    private static void suite(
+            XMLStreamWriter xml, RunResult result, Variant variant, Optional<VariantResult> ran)
             throws XMLStreamException {
-        List<Case> cases = cases(variant);
+        List<Case> cases = ran.map(JunitReport::cases).orElse(List.of());
         String name = result.header().first().name();
-        String label = variant.variant().label();
+        String label = variant.label().isEmpty() ? "" : " [" + variant.label() + "]";
+        String replay = result.header().replayCommand();
+        String seconds = String.format(
+                Locale.ROOT, "%.3f", ran.map(one -> one.trace().endedAtNanos()).orElse(0L) / 1e9);
+        int errors = ran.stream().allMatch(one -> one.verdict() == RunVerdict.INTERRUPTED) ? 1 : 0;
         line(xml, 1);
         xml.writeStartElement("testsuite");
-        xml.writeAttribute(
-                "name", Visible.line(label.isEmpty() ? name : name + " [" + label + "]"));
-        xml.writeAttribute("tests", String.valueOf(cases.size()));
+        xml.writeAttribute("name", Visible.line(name + label));
+        xml.writeAttribute("tests", String.valueOf(cases.size() + errors));
         xml.writeAttribute("failures", count(cases, Outcome.BROKEN));
-        xml.writeAttribute("errors", "0");
+        xml.writeAttribute("errors", String.valueOf(errors));
         xml.writeAttribute("skipped", count(cases, Outcome.UNKNOWN));
-        xml.writeAttribute(
-                "time", String.format(Locale.ROOT, "%.3f", variant.trace().endedAtNanos() / 1e9));
+        xml.writeAttribute("time", seconds);
         line(xml, 2);
         xml.writeStartElement("properties");
         property(xml, "biplane.seed", String.valueOf(result.header().first().seed()));
         property(xml, "biplane.build", result.header().buildId());
-        property(xml, "biplane.digest", variant.trace().digest());
-        property(xml, "biplane.replay", result.header().replayCommand());
+        if (ran.isPresent()) {
+            property(xml, "biplane.digest", ran.get().trace().digest());
+        }
+        property(xml, "biplane.replay", replay);
         line(xml, 2);
         xml.writeEndElement();
         for (Case one : cases) {
-            testCase(xml, "scenarios." + name, one, result.header().replayCommand());
+            // Some consumers keep one case of each name.
+            begin(xml, name, one.name() + label);
+            end(xml, one, replay);
+        }
+        if (errors > 0) {
+            begin(xml, name, "the run comes to its end" + label);
+            line(xml, 3);
+            xml.writeEmptyElement("error");
+            xml.writeAttribute("type", "biplane.Interrupted");
+            xml.writeAttribute(
+                    "message",
+                    "interrupted "
+                            + (ran.isPresent() ? "at " + seconds + " s" : "before it began"));
+            line(xml, 2);
+            xml.writeEndElement();
         }
         line(xml, 1);
         xml.writeEndElement();
@@ -110,13 +140,17 @@ public final class JunitReport implements ReportWriter {
                 result.threshold().position().toString());
     }
 
-    private static void testCase(XMLStreamWriter xml, String suite, Case one, String replay)
+    private static void begin(XMLStreamWriter xml, String scenario, String name)
             throws XMLStreamException {
         line(xml, 2);
         xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", Visible.line(suite));
-        xml.writeAttribute("name", Visible.line(one.name()));
+        xml.writeAttribute("classname", Visible.line("scenarios." + scenario));
+        xml.writeAttribute("name", Visible.line(name));
         xml.writeAttribute("time", "0");
+    }
+
+    private static void end(XMLStreamWriter xml, Case one, String replay)
+            throws XMLStreamException {
         if (one.outcome() == Outcome.BROKEN) {
             line(xml, 3);
             xml.writeStartElement("failure");

@@ -1,13 +1,14 @@
 package io.biplane.report.page;
 
+import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.runner.api.VariantResult;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,10 +29,14 @@ final class PhaseTable {
     private static final String ERRORS = " errors";
 
     private final List<VariantResult> variants;
+    /** Of each of them, in their order. */
+    private final List<Map<String, Phase>> phases;
+
     private final Html html;
 
     private PhaseTable(List<VariantResult> variants, Html html) {
         this.variants = variants;
+        this.phases = variants.stream().map(one -> one.phasesAmong(variants)).toList();
         this.html = html;
     }
 
@@ -97,9 +102,9 @@ final class PhaseTable {
                 .orElse(total);
     }
 
-    private void write(List<String> phases) {
+    private void write(List<String> names) {
         head();
-        for (String name : phases) {
+        for (String name : names) {
             Set<String> operations = new LinkedHashSet<>();
             for (VariantResult variant : variants) {
                 phase(variant, name)
@@ -142,15 +147,7 @@ final class PhaseTable {
     }
 
     private List<String> phaseNames() {
-        List<String> names = new ArrayList<>();
-        for (VariantResult variant : variants) {
-            for (Phase phase : variant.traffic().phases()) {
-                if (!names.contains(phase.name())) {
-                    names.add(phase.name());
-                }
-            }
-        }
-        return names;
+        return phases.stream().flatMap(own -> own.keySet().stream()).distinct().toList();
     }
 
     private void row(String phase, String operation, int rowsOfPhase) {
@@ -206,14 +203,12 @@ final class PhaseTable {
         html.element("td", " align=\"right\" class=\"" + css + standsOut + "\"", text);
     }
 
-    private static Optional<Phase> phase(VariantResult variant, String name) {
-        return variant.traffic().phases().stream()
-                .filter(phase -> phase.name().equals(name))
-                .findFirst();
+    private Optional<Phase> phase(VariantResult variant, String name) {
+        List<Variant> order = variants.stream().map(VariantResult::variant).toList();
+        return Optional.ofNullable(phases.get(order.indexOf(variant.variant())).get(name));
     }
 
-    private static Optional<OperationTotal> total(
-            VariantResult variant, String phase, String operation) {
+    private Optional<OperationTotal> total(VariantResult variant, String phase, String operation) {
         return phase(variant, phase)
                 .flatMap(found -> found.operations().stream()
                         .filter(total -> nameOf(total).equals(operation))

@@ -44,7 +44,10 @@ final class Reading {
                 html,
                 "Virtual cluster",
                 "A data plane with SQL servers of its own on each node, above the shared control plane.");
-        word(html, "✓ ✗ ?", "Held, broken, could not be decided: nothing was measured.");
+        word(
+                html,
+                "✓ ✗ ?",
+                "Held, broken, could not be decided: nothing was measured, or what was does not settle it.");
         Map<String, String> causes = new LinkedHashMap<>();
         for (VariantResult variant : result.variants()) {
             for (Series series : variant.course().series()) {

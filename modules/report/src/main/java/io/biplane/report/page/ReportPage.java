@@ -8,6 +8,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.testbed.runner.sweep.VariantStatistics;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -126,7 +127,7 @@ final class ReportPage {
                     .filter(threshold -> threshold.outcome() != Outcome.HELD)
                     .forEach(threshold -> broken(
                             threshold.outcome(),
-                            threshold.threshold().text() + where,
+                            VariantStatistics.nameOf(threshold) + where,
                             threshold.measured()));
             variant.findings()
                     .notes()

@@ -2,6 +2,7 @@ package io.biplane.report.page;
 
 import io.biplane.report.picture.ClientOutages;
 import io.biplane.report.picture.TimeAxis;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences.Silence;
@@ -53,6 +54,8 @@ final class Story {
 
     private final VariantResult variant;
     private final List<Line> lines = new ArrayList<>();
+    /** By load; empty names where there is one cluster. */
+    private final Map<String, String> clusters = new TreeMap<>();
     /** Answers that a step's sentence names. */
     private final List<RawSample> told = new ArrayList<>();
 
@@ -78,6 +81,10 @@ final class Story {
 
     private Story(VariantResult variant) {
         this.variant = variant;
+        variant.traffic()
+                .operations()
+                .forEach(total ->
+                        clusters.put(total.load(), SimClusters.nameIn(total.virtualCluster())));
     }
 
     static List<Line> of(VariantResult variant) {
@@ -170,7 +177,7 @@ final class Story {
             if (sample.ending() != RawSample.Ending.OK
                     || sample.dueAtNanos() < from
                     || sample.dueAtNanos() > until
-                    || isOverBefore(sample, step)
+                    || !mayHaveMet(sample, step)
                     || isOfLaterStep(sample, step)) {
                 continue;
             }
@@ -203,13 +210,20 @@ final class Story {
     private boolean isOfLaterStep(RawSample sample, FaultWindow step) {
         return variant.course().faults().stream()
                 .anyMatch(other -> other.fromNanos() > step.fromNanos()
-                        && !isOverBefore(sample, other)
+                        && mayHaveMet(sample, other)
                         && sample.dueAtNanos() >= other.fromNanos() - BEFORE_STEP_NANOS
                         && sample.dueAtNanos() <= endOf(other) + BEFORE_STEP_NANOS);
     }
 
-    private static boolean isOverBefore(RawSample sample, FaultWindow step) {
-        return sample.doneAtNanos() <= step.fromNanos();
+    /** Not if it was over before the step, nor if all its machines are of other clusters. */
+    private boolean mayHaveMet(RawSample sample, FaultWindow step) {
+        String own = clusters.getOrDefault(sample.load(), "");
+        return sample.doneAtNanos() > step.fromNanos()
+                && (own.isEmpty()
+                        || step.machines().isEmpty()
+                        || step.machines().stream()
+                                .map(SimClusters::nameIn)
+                                .anyMatch(cluster -> cluster.isEmpty() || cluster.equals(own)));
     }
 
     private long endOf(FaultWindow step) {
@@ -429,7 +443,7 @@ final class Story {
             RawSample first = errors.get(0);
             RawSample last = errors.get(errors.size() - 1);
             say(
-                    first.doneAtNanos(),
+                    Math.min(first.doneAtNanos(), variant.trace().endedAtNanos()),
                     Voice.CLIENT,
                     load + ": " + errors.size()
                             + (errors.size() == 1 ? " operation does" : " operations do")

@@ -81,7 +81,9 @@ public record Comparison(
                 first,
                 second,
                 remarks,
-                TextDifference.of(first.scenario(), second.scenario()),
+                differsInText(first, second)
+                        ? TextDifference.of(first.scenario(), second.scenario())
+                        : TextDifference.of(List.of(), List.of()),
                 variants);
     }
 
@@ -91,11 +93,18 @@ public record Comparison(
                 .findFirst();
     }
 
+    /** As far as both folders have it. */
+    private static boolean differsInText(PastRun first, PastRun second) {
+        return !first.scenario().isEmpty()
+                && !second.scenario().isEmpty()
+                && !first.scenario().equals(second.scenario());
+    }
+
     private static List<String> remarks(PastRun first, PastRun second, List<OfVariant> variants) {
         List<String> remarks = new ArrayList<>();
         if (!first.name().equals(second.name())) {
             remarks.add("these are different scenarios: " + first.name() + " and " + second.name());
-        } else if (!first.scenario().equals(second.scenario())) {
+        } else if (differsInText(first, second)) {
             remarks.add("the scenario's text differs");
         }
         if (!first.build().equals(second.build())) {

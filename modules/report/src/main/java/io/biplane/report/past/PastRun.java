@@ -1,5 +1,6 @@
 package io.biplane.report.past;
 
+import io.biplane.report.sweep.SweepFiles;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.Measure;
@@ -28,8 +29,8 @@ import java.util.stream.Stream;
  * @param build that ran it
  * @param replay what to type to see it again
  * @param verdict in capitals
- * @param scenario text of the expanded scenario, line by line, without its seed; empty for many
- *     seeds
+ * @param scenario text of the expanded scenario, line by line, without its seed; for many seeds the
+ *     file's text behind its flags; empty where the folder has none
  * @param variants in file order
  */
 public record PastRun(
@@ -120,13 +121,15 @@ public record PastRun(
         }
     }
 
-    private static PastRun run(Path folder, JsonTree json) throws IOException {
-        Path scenario = folder.resolve("scenario.yaml");
-        List<String> lines = Files.isRegularFile(scenario)
+    private static List<String> lines(Path scenario) throws IOException {
+        return Files.isRegularFile(scenario)
                 ? Files.readAllLines(scenario, StandardCharsets.UTF_8).stream()
                         .filter(line -> !line.startsWith("seed:"))
                         .toList()
                 : List.of();
+    }
+
+    private static PastRun run(Path folder, JsonTree json) throws IOException {
         return new PastRun(
                 folder,
                 Kind.RUN,
@@ -135,7 +138,7 @@ public record PastRun(
                 json.text("build"),
                 json.text("replay"),
                 json.text("verdict").toUpperCase(Locale.ROOT),
-                lines,
+                lines(folder.resolve("scenario.yaml")),
                 json.objects("variants").stream().map(PastRun::variant).toList());
     }
 
@@ -177,7 +180,7 @@ public record PastRun(
                 byName(entries));
     }
 
-    private static PastRun sweep(Path folder, JsonTree json) {
+    private static PastRun sweep(Path folder, JsonTree json) throws IOException {
         return new PastRun(
                 folder,
                 Kind.SWEEP,
@@ -188,7 +191,7 @@ public record PastRun(
                 (json.text("verdict").isEmpty() ? json.object("worst") : json)
                         .text("verdict")
                         .toUpperCase(Locale.ROOT),
-                List.of(),
+                lines(folder.resolve(SweepFiles.SOURCE)),
                 json.objects("variants").stream()
                         .map(variant -> statistics(variant, json))
                         .toList());

@@ -37,7 +37,7 @@ public final class ComparePicture extends OperationPanels {
     private ComparePicture(List<VariantResult> compared, TimeAxis axis) {
         super(compared.get(0), axis);
         this.compared = compared;
-        this.scale = LogScale.ofAnswers(compared, PANEL);
+        this.scale = LogScale.ofLatencies(compared, PANEL);
     }
 
     /** Draws all variants; the bands are those of the first. */

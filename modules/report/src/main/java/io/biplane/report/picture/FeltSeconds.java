@@ -25,11 +25,11 @@ final class FeltSeconds {
      * One second.
      *
      * @param fromNanos its begin
-     * @param sorted latencies of what ended ok, ascending, in nanoseconds
+     * @param sorted latencies of what was not refused, as in the tables; ascending, in nanoseconds
      * @param errors operations that did not end ok
      */
     record Second(long fromNanos, long[] sorted, int errors) {
-        boolean isAnswered() {
+        boolean isTimed() {
             return sorted.length > 0;
         }
 
@@ -64,23 +64,25 @@ final class FeltSeconds {
         List<Second> seconds = new ArrayList<>();
         bySecond.forEach((second, samples) -> {
             long[] latencies = samples.stream()
-                    .filter(sample -> sample.ending() == RawSample.Ending.OK)
+                    .filter(sample -> sample.ending() != RawSample.Ending.FAIL)
                     .mapToLong(RawSample::responseNanos)
                     .toArray();
             Arrays.sort(latencies);
-            seconds.add(new Second(
-                    second * SECOND_NANOS, latencies, samples.size() - latencies.length));
+            long errors = samples.stream()
+                    .filter(sample -> sample.ending() != RawSample.Ending.OK)
+                    .count();
+            seconds.add(new Second(second * SECOND_NANOS, latencies, (int) errors));
         });
         return seconds;
     }
 
-    /** A curve's points; seconds without an answer interrupt it. */
+    /** A curve's points; seconds in which all was refused interrupt it. */
     static String curve(
             List<Second> seconds, double percent, TimeAxis axis, LogScale scale, double top) {
         StringBuilder points = new StringBuilder();
         long reached = Long.MIN_VALUE;
         for (Second second : seconds) {
-            if (second.isAnswered()) {
+            if (second.isTimed()) {
                 points.append(second.fromNanos() == reached ? 'L' : 'M');
                 points.append(io.biplane.report.svg.Svg.number(axis.x(second.middleNanos())));
                 points.append(' ');

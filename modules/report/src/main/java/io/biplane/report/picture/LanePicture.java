@@ -144,8 +144,9 @@ public final class LanePicture {
     }
 
     private static String colour(String value) {
-        if (value.matches("n[0-9]+")) {
-            return COLOURS[(Integer.parseInt(value.substring(1)) - 1) % COLOURS.length];
+        String node = value.substring(value.lastIndexOf('.') + 1);
+        if (node.matches("n[0-9]+")) {
+            return COLOURS[(Integer.parseInt(node.substring(1)) - 1) % COLOURS.length];
         }
         return switch (value) {
             case "LIVE" -> "#2f9e44";

@@ -29,7 +29,7 @@ public final class LatencyPicture extends OperationPanels {
 
     private LatencyPicture(VariantResult variant, List<VariantResult> compared, TimeAxis axis) {
         super(variant, axis);
-        this.scale = LogScale.ofAnswers(compared, PANEL);
+        this.scale = LogScale.ofLatencies(compared, PANEL);
         this.hasTrouble = variant.traffic().operations().stream()
                 .anyMatch(operation -> operation.errors() > 0
                         || !ClientOutages.of(variant, operation.load(), operation.operation())

@@ -33,9 +33,9 @@ final class LogScale {
         this.height = height;
     }
 
-    /** One scale for every answer of all variants, so that their panels can be compared. */
-    static LogScale ofAnswers(List<VariantResult> compared, double height) {
-        return of(compared, sample -> sample.ending() == RawSample.Ending.OK, height);
+    /** One scale for every latency of all variants, so that their panels can be compared. */
+    static LogScale ofLatencies(List<VariantResult> compared, double height) {
+        return of(compared, sample -> sample.ending() != RawSample.Ending.FAIL, height);
     }
 
     /** The same for all operations: those that failed may have taken longest. */

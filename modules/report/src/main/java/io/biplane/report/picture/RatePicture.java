@@ -41,17 +41,20 @@ public final class RatePicture extends OperationPanels {
 
     private static long[] counts(
             VariantResult variant, OperationTotal operation, RawSample.Ending ending) {
-        long[] counts = new long
-                [(int) ((variant.trace().endedAtNanos() + COLUMN_NANOS - 1) / COLUMN_NANOS)];
+        long endNanos = variant.trace().endedAtNanos();
+        // The last column takes what is left of the run: a half to one and a half of the others.
+        int last = (int) Math.max(0, (endNanos - COLUMN_NANOS / 2) / COLUMN_NANOS);
+        long[] counts = new long[last + 1];
         for (RawSample sample : variant.details().operations()) {
-            long column = sample.doneAtNanos() / COLUMN_NANOS;
-            if (column < counts.length
+            if (sample.doneAtNanos() < endNanos
                     && sample.ending() == ending
                     && sample.load().equals(operation.load())
                     && sample.operation().equals(operation.operation())) {
-                counts[(int) column]++;
+                counts[(int) Math.min(last, sample.doneAtNanos() / COLUMN_NANOS)]++;
             }
         }
+        counts[last] = Math.round(
+                (double) counts[last] * COLUMN_NANOS / Math.max(1, endNanos - last * COLUMN_NANOS));
         return counts;
     }
 
@@ -95,7 +98,10 @@ public final class RatePicture extends OperationPanels {
         for (int i = 0; i < counts.length; i++) {
             any |= counts[i] > 0;
             points.append(i == 0 ? 'M' : 'L');
-            points.append(Svg.number(axis.x(i * COLUMN_NANOS + COLUMN_NANOS / 2)))
+            long untilNanos = i + 1 < counts.length
+                    ? (i + 1) * COLUMN_NANOS
+                    : variant.trace().endedAtNanos();
+            points.append(Svg.number(axis.x((i * COLUMN_NANOS + untilNanos) / 2)))
                     .append(' ');
             points.append(Svg.number(top + PANEL - PANEL * counts[i] / highest));
         }

@@ -111,9 +111,7 @@ final class SwarmJunit {
             mark(
                     "failure",
                     file.replayCommand(run) + ": "
-                            + run.failure()
-                                    .map(Object::toString)
-                                    .orElse("took another course in another process"));
+                            + run.failureWords().orElse("took another course in another process"));
         } else {
             mark(
                     "skipped",

@@ -151,18 +151,17 @@ final class SwarmPage {
         html.append("</th><th class=\"n\">a run</th></tr>\n");
         int total = 0;
         for (Map.Entry<String, Integer> fault : swarm.faults().entrySet()) {
-            fault(fault.getKey(), fault.getValue());
+            fault(fault.getKey(), fault.getValue(), swarm.runsWith(fault.getKey()));
             total += fault.getValue();
         }
-        fault("all", total);
+        fault("all", total, swarm.runs().size());
         html.append("</table>\n");
     }
 
-    private void fault(String name, int count) {
+    private void fault(String name, int count, int runs) {
         html.append("<tr><td").append(count == 0 ? " class=\"unknown\">" : ">").append(name);
         html.append("</td><td class=\"n\">").append(count).append("</td><td class=\"n\">");
-        html.append(String.format(
-                Locale.ROOT, "%.1f", (double) count / Math.max(1, swarm.runs().size())));
+        html.append(String.format(Locale.ROOT, "%.1f", (double) count / Math.max(1, runs)));
         html.append("</td></tr>\n");
     }
 

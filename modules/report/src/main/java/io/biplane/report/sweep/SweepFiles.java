@@ -1,6 +1,8 @@
 package io.biplane.report.sweep;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.report.picture.OutagePicture;
+import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.sweep.Sweep;
 
 import java.io.IOException;
@@ -15,6 +17,9 @@ public final class SweepFiles {
     /** The statistics for programs. */
     public static final String SUMMARY = "summary.json";
 
+    /** The scenario file as it was read. */
+    public static final String SOURCE = "source.yaml";
+
     private SweepFiles() {}
 
     /** Writes all files; the same sweep gives the same bytes. */
@@ -27,5 +32,12 @@ public final class SweepFiles {
 
     private static void file(Path folder, String name, String text) throws IOException {
         Files.writeString(folder.resolve(name), text, StandardCharsets.UTF_8);
+    }
+
+    /** Keeps the text that the seeds had, and the flags that changed it, for a later comparison. */
+    public static void writeSource(String text, RunHeader header, Path folder) throws IOException {
+        String flags =
+                header.flags().isEmpty() ? "" : "# with" + Visible.line(header.flags()) + "\n";
+        Files.writeString(folder.resolve(SOURCE), flags + text, StandardCharsets.UTF_8);
     }
 }

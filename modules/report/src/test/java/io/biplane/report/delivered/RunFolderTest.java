@@ -269,9 +269,10 @@ final class RunFolderTest {
         List<OpenMetricsReader.Point> points = metrics.get(
                 "biplane_operations_total{scenario=\"test\",seed=\"7\",variant=\"virtualized=true\","
                         + "tenant=\"main\",load=\"kv\",operation=\"" + last.operation() + "\"}");
-        assertThat(points).hasSize(12);
-        assertThat(points.get(11).value().longValueExact()).isEqualTo(last.okTotal());
-        assertThat(points.get(11).timestamp()).isEqualByComparingTo("1767225612");
+        assertThat(points).hasSize(13);
+        assertThat(points.get(0).value()).isZero();
+        assertThat(points.get(12).value().longValueExact()).isEqualTo(last.okTotal());
+        assertThat(points.get(12).timestamp()).isEqualByComparingTo("1767225612");
         assertThat(table).allMatch(line -> line.split(",", -1).length == 9);
         assertThat(table)
                 .filteredOn(line -> line.startsWith("test,7,virtualized=true,measure,kv.p99,,s,"))

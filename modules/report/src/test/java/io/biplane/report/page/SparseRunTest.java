@@ -81,6 +81,14 @@ final class SparseRunTest {
         assertThat(WrittenLabels.faults(picture)).isEmpty();
     }
 
+    /** Else who gives up sooner would seem to be served better. */
+    @Test
+    void percentiles_are_drawn_with_what_was_given_up() {
+        assertThat(ComparePicture.draw(result.variants()).split(">10 s<", -1))
+                .as("once on each axis")
+                .hasSize(3);
+    }
+
     @Test
     void a_phase_without_an_answer_has_its_latencies_in_the_table() throws Exception {
         new CsvReport().write(result, folder);

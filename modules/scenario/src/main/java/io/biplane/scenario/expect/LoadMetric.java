@@ -15,7 +15,7 @@ public enum LoadMetric {
     OPERATIONS(Metric.Unit.COUNT, "operations that ended ok"),
     THROUGHPUT(
             Metric.Unit.RATE,
-            "operations per second that ended ok in the window, whenever they were due; for a bound, of the part of it in which the load runs, if that is a second or more"),
+            "operations per second that ended ok in the window, whenever they were due; of the part of it in which the load runs, if that is a second or more"),
     MEAN(Metric.Unit.DURATION, "mean latency"),
     P50(Metric.Unit.DURATION, "median latency"),
     P90(Metric.Unit.DURATION, "90th percentile of latency"),

@@ -6,9 +6,15 @@ import java.util.List;
  * A stretch of the run with a name a reader understands: {@code before}, {@code during drain n3},
  * {@code after drain n3}.
  *
+ * @param step id of the step that its name tells of; empty before the first
  * @param operations one a load and operation, in file order
  */
-public record Phase(String name, long fromNanos, long untilNanos, List<OperationTotal> operations) {
+public record Phase(
+        String name,
+        String step,
+        long fromNanos,
+        long untilNanos,
+        List<OperationTotal> operations) {
     /** The phase until all clients are connected. */
     public static final String WARM_UP = "warm-up";
 
@@ -17,5 +23,25 @@ public record Phase(String name, long fromNanos, long untilNanos, List<Operation
 
     public Phase {
         operations = List.copyOf(operations);
+    }
+
+    /** One that tells of no step. */
+    public Phase(String name, long fromNanos, long untilNanos, List<OperationTotal> operations) {
+        this(name, "", fromNanos, untilNanos, operations);
+    }
+
+    /**
+     * Its name beside the phases of all variants, in which a step may have met other nodes, and
+     * another step the same ones. Where names would part what belongs together, or join what does
+     * not, it is called by its step: {@code during nap#2}.
+     */
+    public String nameAmong(List<Phase> all) {
+        boolean isClear = all.stream()
+                .allMatch(other -> other.name.equals(name) == other.byStep().equals(byStep()));
+        return isClear ? name : byStep();
+    }
+
+    private String byStep() {
+        return step.isEmpty() ? name : name.substring(0, name.indexOf(' ') + 1) + step;
     }
 }

@@ -180,7 +180,10 @@ final class VariantOutcome {
 
     private List<Measure> measures() {
         return LoadMeasures.ofRun(
-                loads.samples(), kind -> recorder.countBetween(kind, 0, endNanos), endNanos);
+                scenario,
+                loads.samples(),
+                kind -> recorder.countBetween(kind, 0, endNanos),
+                endNanos);
     }
 
     private void markCalms() {

@@ -33,25 +33,33 @@ public final class Phases {
         long endNanos = span.untilNanos();
         long first = faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
         long reached = Math.min(span.fromNanos(), first);
-        add(phases, Phase.WARM_UP, 0, reached, loads);
+        add(phases, Phase.WARM_UP, "", 0, reached, loads);
         String quiet = first < endNanos ? Phase.BEFORE : reached > 0 ? AFTER_WARM_UP : ALL;
+        String last = "";
         for (FaultWindow fault : inOrder(faults)) {
             if (fault.fromNanos() >= endNanos) {
                 break;
             }
-            add(phases, quiet, reached, fault.fromNanos(), loads);
+            add(phases, quiet, last, reached, fault.fromNanos(), loads);
             long until = fault.lasting()
                     ? Math.min(endNanos, fault.untilNanos().orElse(endNanos))
                     : fault.fromNanos();
             if (fault.lasting()) {
-                add(phases, "during " + fault.label(), fault.fromNanos(), until, loads);
+                add(
+                        phases,
+                        "during " + fault.label(),
+                        fault.step(),
+                        fault.fromNanos(),
+                        until,
+                        loads);
             }
             if (until >= reached) {
                 quiet = "after " + fault.label();
+                last = fault.step();
             }
             reached = Math.max(reached, until);
         }
-        add(phases, quiet, reached, endNanos, loads);
+        add(phases, quiet, last, reached, endNanos, loads);
         return phases;
     }
 
@@ -98,7 +106,12 @@ public final class Phases {
     }
 
     private static void add(
-            List<Phase> phases, String name, long from, long until, List<Samples> loads) {
+            List<Phase> phases,
+            String name,
+            String step,
+            long from,
+            long until,
+            List<Samples> loads) {
         if (from >= until) {
             return;
         }
@@ -108,7 +121,7 @@ public final class Phases {
                 totals.add(samples.total(operation, new Samples.Window(from, until)));
             }
         }
-        phases.add(new Phase(unique(name, phases), from, until, totals));
+        phases.add(new Phase(unique(name, phases), step, from, until, totals));
     }
 
     /** The same may happen again; readers tell phases apart by their names. */

@@ -18,6 +18,7 @@ import io.biplane.testbed.result.Tick;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -189,6 +190,16 @@ public record VariantResult(
                     .forEach(step -> idle.add(step.step()));
             return faults.stream().filter(fault -> !idle.contains(fault.step())).toList();
         }
+    }
+
+    /** Its phases in order, by {@linkplain Phase#nameAmong their names} beside other variants. */
+    public Map<String, Phase> phasesAmong(List<VariantResult> compared) {
+        List<Phase> all = compared.stream()
+                .flatMap(one -> one.traffic().phases().stream())
+                .toList();
+        Map<String, Phase> named = new LinkedHashMap<>();
+        traffic.phases().forEach(phase -> named.put(phase.nameAmong(all), phase));
+        return named;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.expect;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.Measure;
@@ -30,13 +31,19 @@ public final class LoadMeasures {
      * @param eventCounts by kind of state change, from the run's zero on
      */
     public static List<Measure> ofRun(
-            List<Samples> loads, ToLongFunction<String> eventCounts, long endNanos) {
+            Scenario scenario,
+            List<Samples> loads,
+            ToLongFunction<String> eventCounts,
+            long endNanos) {
         Samples.Window whole = new Samples.Window(0, endNanos);
         List<Measure> measures = new ArrayList<>();
         for (Samples samples : loads) {
-            addAll(measures, samples, Optional.empty(), whole);
+            Samples.Window loaded =
+                    Windows.loadedIfAny(scenario.load(samples.load()).orElseThrow(), whole);
+            addAll(measures, samples, Optional.empty(), whole, loaded);
             samples.operations()
-                    .forEach(operation -> addAll(measures, samples, Optional.of(operation), whole));
+                    .forEach(operation ->
+                            addAll(measures, samples, Optional.of(operation), whole, loaded));
         }
         for (Coverage.Word word : Coverage.Word.values()) {
             measures.add(new Measure(
@@ -52,13 +59,18 @@ public final class LoadMeasures {
             List<Measure> measures,
             Samples samples,
             Optional<String> operation,
-            Samples.Window window) {
+            Samples.Window window,
+            Samples.Window loaded) {
         OperationTotal total = samples.total(operation.orElse(""), window);
         for (LoadMetric metric : LoadMetric.values()) {
             measures.add(new Measure(
                     new Metric.OfLoad(samples.load(), operation, metric).text(),
                     metric.unit(),
-                    value(metric, total, samples, window),
+                    value(
+                            metric,
+                            total,
+                            samples,
+                            metric == LoadMetric.THROUGHPUT ? loaded : window),
                     GOOD_WHEN_LARGE.contains(metric) ? Measure.Good.LARGE : Measure.Good.SMALL));
         }
     }

@@ -111,7 +111,13 @@ public final class Windows {
      * it if that is less than a second, in which one operation more or less would decide.
      */
     Samples.Window loadedIfAny(Metric metric, Samples.Window window) {
-        Samples.Window loaded = loaded(metric, window);
+        return metric instanceof Metric.OfLoad ofLoad
+                ? loadedIfAny(scenario.load(ofLoad.load()).orElseThrow(), window)
+                : window;
+    }
+
+    static Samples.Window loadedIfAny(LoadSpec load, Samples.Window window) {
+        Samples.Window loaded = loaded(load, window);
         return loaded.untilNanos() - loaded.fromNanos() >= RATE_NANOS_MIN ? loaded : window;
     }
 
@@ -120,7 +126,10 @@ public final class Windows {
         if (!(metric instanceof Metric.OfLoad ofLoad)) {
             return window;
         }
-        LoadSpec load = scenario.load(ofLoad.load()).orElseThrow();
+        return loaded(scenario.load(ofLoad.load()).orElseThrow(), window);
+    }
+
+    private static Samples.Window loaded(LoadSpec load, Samples.Window window) {
         long untilNanos = Math.min(window.untilNanos(), load.arrivals().untilNanos());
         long fromNanos = Math.max(window.fromNanos(), load.arrivals().fromNanos());
         return new Samples.Window(Math.min(fromNanos, untilNanos), untilNanos);
