@@ -257,12 +257,14 @@ final class Trial {
                 claims.add("step " + step.group() + " fired" + with, hasFired);
             }
         }
+        List<TimelineStep> steps = Stream.concat(
+                        scenario.timeline().stream(), trace.begun().stream())
+                .toList();
         for (CheckResult check : result.findings().checks()) {
-            if (check.kind() == CheckResult.Kind.STEP) {
-                claims.add(
-                        "there was an answer to judge " + check.name() + " by" + with,
-                        check.outcome() != Outcome.UNKNOWN);
-            }
+            check.demandAmong(steps)
+                    .ifPresent(demand -> claims.add(
+                            "there was an answer to judge " + demand + " by" + with,
+                            check.outcome() != Outcome.UNKNOWN));
         }
         trace.begun().stream()
                 .filter(step -> step.verb().facts().fault())

@@ -43,7 +43,11 @@ class DuringFaultsTest {
         assertThat(during.unavailable()).isLessThan(Duration.ofMillis(250));
         paused.heal();
         Load after = load.since(clock.now());
-        clock.await(() -> after.slowest().toMillis() < 200).within("400ms");
+        clock.await(() -> {
+                    assertThat(after.unavailable()).isLessThan(Duration.ofSeconds(1));
+                    return after.slowest().toMillis() < 200;
+                })
+                .within("400ms");
 
         assertThat(after.acknowledged()).isPositive();
     }

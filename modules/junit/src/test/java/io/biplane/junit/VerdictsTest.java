@@ -271,8 +271,9 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         void awaits_a_latency(Load load, Chaos chaos, SimClock clock) {
-            chaos.pause("all_nodes");
             Load after = load.since(clock.now());
+            clock.run("100ms");
+            chaos.pause("all_nodes");
             clock.run("100ms");
             clock.await(() -> after.p99().toMillis() < 900).within("200ms");
         }
@@ -309,6 +310,17 @@ class VerdictsTest {
             chaos.inject("pause: all_nodes, for: 100ms");
             clock.run("200ms");
             assertThat(load.errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", "horizon=1s", "timeline=[{ at: 300ms, pause: n1, for: 50ms }]"})
+        void counts_behind_the_story(Load load, SimClock clock) {
+            clock.run("200ms");
+            assertThat(load.errors()).isZero();
+            clock.run("600ms");
+            assertThat(load.acknowledged()).isGreaterThan(5);
         }
 
         @BiplaneTest(seeds = 1)
@@ -481,8 +493,8 @@ class VerdictsTest {
             outage_outlasts_the_load | Load.ENDLESS: load kv has ended amid an outage
             awaits_a_latency      | had not come by
             awaits_service        | had not come by
-            asks_before_the_story | the test asked what clients got when a fault had begun
-            asks_who_has_stopped  | and they had not stopped before it
+            asks_before_the_story | a fault had begun when the test asked what clients got
+            asks_who_has_stopped  | a load that the test asks about still ran when the first fault began
             stalls_nobody         | with none of 1 seeds there was an actor /user/chlid to stall
             times_of_the_future   | that the test asks about at VerdictsTest.java:
             future_by_a_helper    | , called at VerdictsTest.java:
@@ -512,6 +524,12 @@ class VerdictsTest {
     @Test
     void what_a_file_wants_sometimes_need_not_happen_with_each_seed() {
         assertThat(launch("now_and_then").lines()).containsExactly("successful seeds 1 to 4");
+    }
+
+    @Test
+    void a_count_of_answers_behind_a_fault_is_a_look_at_it() {
+        assertThat(launch("counts_behind_the_story").lines())
+                .containsExactly("successful seeds 1 to 1");
     }
 
     @Test

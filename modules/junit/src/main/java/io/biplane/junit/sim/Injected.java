@@ -37,7 +37,7 @@ public final class Injected {
     private static List<HistoryEvent> history() {
         RunningTest test = RunningTest.here();
         test.trace().looksAtClients();
-        test.judgesClients(Long.MAX_VALUE);
+        test.judgesClients();
         return List.copyOf(test.run().loads().history().events());
     }
 

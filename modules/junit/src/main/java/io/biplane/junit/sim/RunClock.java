@@ -9,8 +9,8 @@ final class RunClock implements SimClock {
     static final long LOOK_NANOS = 10_000_000L;
 
     /**
-     * Times of a stretch in which no operation has ended well yet. They lie between what has been
-     * waited so far and for ever, so a wait for a short one would be over at once.
+     * Times that are those of a wait which goes on, or of no answer at all. They lie between what
+     * has been waited so far and for ever, so a wait for a short one would be over at once.
      */
     static final class OpenTimes {
         private boolean wereAsked;
@@ -30,6 +30,8 @@ final class RunClock implements SimClock {
                 areEndless = true;
                 try {
                     holds = condition.getAsBoolean();
+                } catch (AssertionError onlyIfEndless) {
+                    holds = false;
                 } finally {
                     areEndless = false;
                 }

@@ -69,7 +69,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     private OperationTotal claimed(Samples all) {
         OperationTotal total = all.total("", window());
         claim("was due", total.ok() + total.errors() > 0);
-        RunningTest.here().judgesClients(spec().arrivals().untilNanos());
+        RunningTest.here().judges(spec());
         return total;
     }
 
@@ -78,10 +78,13 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
         }
-        if (total.ok() == 0 && RunningTest.here().openTimes().ask()) {
+        long nanos = figure.applyAsLong(total.response());
+        LatencySummary over =
+                samples().withWaitsFrom(fromNanos).total("", window()).response();
+        if ((total.ok() == 0 || nanos > over.maxNanos())
+                && RunningTest.here().openTimes().ask()) {
             return ENDLESS;
         }
-        long nanos = figure.applyAsLong(total.response());
         long timeoutNanos = spec().timeoutNanos();
         return total.unanswered() > 0 && nanos >= timeoutNanos
                 ? endless("clients of " + spec().name() + " have given up after their timeout of "
@@ -103,6 +106,10 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         long ok = samples().total("", window()).ok();
         if (ok > 0) {
             claim("was due", true);
+        }
+        // Before all faults it is what a test waits for to begin, and judges nothing.
+        if (RunningTest.here().faultsBeganAtNanos().findAny().isPresent()) {
+            RunningTest.here().judges(spec());
         }
         return ok;
     }
@@ -142,8 +149,9 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     public Duration unavailable() {
         Samples all = withWaiting();
         claimed(all);
-        if (all.acknowledged("", window()) == 0
-                && RunningTest.here().openTimes().ask()) {
+        Samples.Gap gap = all.longestGap("", window());
+        Samples.Window behind = new Samples.Window(gap.fromNanos() + gap.nanos(), Long.MAX_VALUE);
+        if (all.acknowledged("", behind) == 0 && RunningTest.here().openTimes().ask()) {
             return ENDLESS;
         }
         LoadSpec load = spec();
@@ -156,7 +164,7 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
             return endless("load " + load.name() + " has ended amid an outage, at "
                     + DurationText.print(loaded.untilNanos()));
         }
-        return Duration.ofNanos(all.longestGap("", window()).nanos());
+        return Duration.ofNanos(gap.nanos());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.driven.DrivenRun;
@@ -17,7 +18,6 @@ import io.biplane.testbed.runner.driven.DrivenRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -218,20 +218,23 @@ public final class RunningTest {
                 .mapToLong(FaultWindow::fromNanos);
     }
 
-    /**
-     * The test asks how clients have fared. It may ask too early, as the file's steps go on when it
-     * has returned, or about the wrong load.
-     *
-     * @param untilNanos when those clients stop
-     */
-    void judgesClients(long untilNanos) {
-        OptionalLong first = faultsBeganAtNanos().min();
-        if (first.isPresent()
-                || run().scenario().timeline().stream().anyMatch(TimelineStep::disturbs)) {
+    /** The test asks how clients have fared; the file's steps go on when it has returned. */
+    void judgesClients() {
+        if (run().scenario().timeline().stream().anyMatch(TimelineStep::disturbs)) {
             claims.add(
-                    "the test asked what clients got when a fault had begun, and they had not stopped before it",
-                    first.isPresent() && first.getAsLong() < untilNanos);
+                    "a fault had begun when the test asked what clients got",
+                    faultsBeganAtNanos().findAny().isPresent());
         }
+    }
+
+    /** The same of the clients of one load, which may be the wrong one. */
+    void judges(LoadSpec load) {
+        judgesClients();
+        faultsBeganAtNanos()
+                .min()
+                .ifPresent(firstNanos -> claims.add(
+                        "a load that the test asks about still ran when the first fault began",
+                        firstNanos < load.arrivals().untilNanos()));
     }
 
     Claims claims() {

@@ -20,9 +20,9 @@ public interface SimClock {
     /** What is waited for. */
     interface Await {
         /**
-         * Looks every 10 virtual milliseconds. A time of a {@link Load} of which no operation has
-         * ended well yet may still come to anything: the condition is then asked a second time, and
-         * has to be true with {@link Load#ENDLESS} too.
+         * Looks every 10 virtual milliseconds. A time of a {@link Load} that is of a wait which
+         * goes on may still come to anything: the condition is then asked a second time, and has to
+         * be true with {@link Load#ENDLESS} too.
          *
          * @param duration {@code 5s}
          * @throws AssertionError when it is not true by then; the time of statements that the

@@ -77,4 +77,10 @@ public record TimelineStep(
                         .toList()
                 : named;
     }
+
+    /** Whether it has to be refused, or to give certain rows. */
+    public boolean hasDemand() {
+        return verb.refusal().isPresent()
+                || verb instanceof AdminVerb.Sql sql && sql.rows().isPresent();
+    }
 }

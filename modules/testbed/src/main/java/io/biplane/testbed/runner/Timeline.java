@@ -3,12 +3,10 @@ package io.biplane.testbed.runner;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
-import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.scenario.timeline.Verb;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -217,9 +215,7 @@ final class Timeline {
     List<CheckResult> checks() {
         List<CheckResult> all = new ArrayList<>(checks);
         for (StepState state : steps) {
-            Verb verb = state.step.verb();
-            boolean demands = verb.refusal().isPresent()
-                    || verb instanceof AdminVerb.Sql sql && sql.rows().isPresent();
+            boolean demands = state.step.hasDemand();
             String name = "step " + state.step.id();
             boolean isJudged = checks.stream()
                     .anyMatch(check ->

@@ -1,8 +1,10 @@
 package io.biplane.testbed.runner.api;
 
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,6 +54,18 @@ public record CheckResult(
                 && (name.equals(SET_UP)
                         || name.startsWith(STATEMENTS)
                         || signature.equals(CHECKER_FAILED));
+    }
+
+    /**
+     * {@code step ID}, if it is of the demand of one of some steps, or of a firing of that. A step
+     * without one has a check only when it goes wrong.
+     */
+    public Optional<String> demandAmong(List<TimelineStep> steps) {
+        return steps.stream()
+                .filter(step -> kind == Kind.STEP && step.hasDemand())
+                .map(step -> "step " + step.group())
+                .filter(whole -> name.equals(whole) || name.startsWith(whole + "#"))
+                .findFirst();
     }
 
     /** Name of the check that a step has happened as written. */

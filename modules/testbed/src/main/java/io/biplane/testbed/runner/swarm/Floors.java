@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.swarm;
 
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ThresholdResult;
@@ -121,7 +122,8 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             return "'" + expectation + "' by" + (variant.isEmpty() ? "" : " in " + variant);
         }
 
-        private static void addJudged(Map<String, Boolean> isJudged, SeedRun.Variant variant) {
+        private static void addJudged(
+                Map<String, Boolean> isJudged, SeedRun.Variant variant, List<TimelineStep> steps) {
             for (ThresholdResult bound : variant.thresholds()) {
                 isJudged.merge(
                         name(bound.threshold().text(), variant.label()),
@@ -129,20 +131,21 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                         Boolean::logicalOr);
             }
             for (CheckResult check : variant.checks()) {
-                if (check.kind() == CheckResult.Kind.STEP) {
-                    isJudged.merge(
-                            name(check.name(), variant.label()),
-                            check.outcome() != Outcome.UNKNOWN,
-                            Boolean::logicalOr);
-                }
+                check.demandAmong(steps)
+                        .ifPresent(demand -> isJudged.merge(
+                                name(demand, variant.label()),
+                                check.outcome() != Outcome.UNKNOWN,
+                                Boolean::logicalOr));
             }
         }
 
         /** Of a swarm of one file. */
         private static List<String> neverJudged(Swarm swarm) {
             Map<String, Boolean> isJudged = new TreeMap<>();
+            List<TimelineStep> steps = new ArrayList<>();
             // A seed leaves a bound out with its step, so all seeds may have.
             for (Scenario written : swarm.files().get(0).header().scenarios()) {
+                steps.addAll(written.timeline());
                 written.thresholds()
                         .forEach(bound -> isJudged.put(
                                 name(bound.text(), written.variant().label()), false));
@@ -150,7 +153,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             swarm.runs().stream()
                     .flatMap(run -> run.run().stream())
                     .flatMap(run -> run.variants().stream())
-                    .forEach(variant -> addJudged(isJudged, variant));
+                    .forEach(variant -> addJudged(isJudged, variant, steps));
             return isJudged.keySet().stream()
                     .filter(bound -> !isJudged.get(bound))
                     .toList();
