@@ -17,6 +17,20 @@ public sealed interface Target {
         return !(this instanceof Named named) || named.node().equals(machine);
     }
 
+    /** Whether its words say that it lies in that one of several clusters. */
+    default boolean isIn(String cluster) {
+        Object named = this instanceof OfRange role ? role.range() : this;
+        return named.toString().startsWith(cluster + ".");
+    }
+
+    /** Whether it may come down to a node of that one of several clusters. */
+    default boolean mayBeIn(String cluster) {
+        boolean namesOne = this instanceof Named
+                || this instanceof OfRange
+                || this instanceof Group group && !group.cluster().isEmpty();
+        return !namesOne || isIn(cluster);
+    }
+
     /** A node by name: {@code n3}, or {@code east.n3} where the scenario has several clusters. */
     record Named(String node, SourcePosition position) implements Target {
         @Override

@@ -10,6 +10,7 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.result.Outcome;
@@ -286,11 +287,20 @@ final class VerbExecutor {
                         .isPresent();
         Predicate<SimNode> isFree = isTouched.and(isSpared.negate());
         // Nor has it anything against one that is still starting, which is soon spared no more.
-        List<SimNode> free = world.clusters().nodes().stream().filter(isFree).toList();
-        boolean isOnlyStarting = !free.isEmpty()
-                && free.stream().allMatch(node -> node.isRunning() && !node.isReady());
-        return targets.resolve(step.id(), verb.sides(), isOnlyStarting ? isTouched : isFree)
+        List<SimNode> amongStarting = world.clusters().all().stream()
+                .map(SimCluster::nodes)
+                .filter(nodes -> areAllStarting(nodes.stream().filter(isFree).toList()))
+                .flatMap(List::stream)
+                .toList();
+        Predicate<SimNode> isLegal =
+                node -> (amongStarting.contains(node) ? isTouched : isFree).test(node);
+        return targets.resolve(step.id(), verb.sides(), isLegal)
                 .or(() -> targets.resolve(step.id(), verb.sides(), isTouched));
+    }
+
+    private static boolean areAllStarting(List<SimNode> nodes) {
+        return !nodes.isEmpty()
+                && nodes.stream().allMatch(node -> node.isRunning() && !node.isReady());
     }
 
     /** Begins a step as soon as the cluster can bear it; roles are those of that moment. */

@@ -238,13 +238,17 @@ final class BudgetBinder {
     }
 
     /** Followers and drawn nodes are others than those named besides; a minority includes those. */
-    private static int sizeAtLeast(List<Target> side, List<NodeSpec> nodes, String prefix) {
+    private static int sizeAtLeast(List<Target> whole, List<NodeSpec> nodes, String prefix) {
         int size = (int) nodes.stream()
-                .filter(node -> side.stream().anyMatch(target -> node.isMeantBy(target, prefix)))
+                .filter(node -> whole.stream().anyMatch(target -> node.isMeantBy(target, prefix)))
                 .count();
-        if (!prefix.isEmpty()) {
-            return size;
-        }
+        // A minority that names no cluster is one of each.
+        List<Target> side = whole.stream()
+                .filter(target -> prefix.isEmpty()
+                        || target.isIn(prefix.substring(0, prefix.length() - 1))
+                        || isOf(Target.GroupKind.ANY_MINORITY, target)
+                                && ((Target.Group) target).cluster().isEmpty())
+                .toList();
         boolean hasHolder = side.stream()
                 .anyMatch(target -> target instanceof Target.OfRange range
                         && range.role() != Target.RangeRole.FOLLOWER);

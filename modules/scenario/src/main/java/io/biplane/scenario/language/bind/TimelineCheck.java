@@ -77,8 +77,12 @@ final class TimelineCheck {
         for (ClusterNames names : clusters.names()) {
             Predicate<TimelineStep> isOwn =
                     step -> !clusters.areSeveral() || isAbout(step.verb(), names.cluster());
-            List<TimelineStep> all =
-                    Stream.concat(steps.stream(), beside.stream()).filter(isOwn).toList();
+            Predicate<TimelineStep> mayBeOwn = step -> step.verb().sides().stream()
+                    .flatMap(List::stream)
+                    .anyMatch(target -> target.mayBeIn(names.cluster()));
+            List<TimelineStep> all = Stream.concat(steps.stream(), beside.stream())
+                    .filter(isOwn.or(mayBeOwn))
+                    .toList();
             clusters.spec(names)
                     .ifPresent(spec -> steps.stream()
                             .filter(isOwn)
@@ -312,7 +316,7 @@ final class TimelineCheck {
                 ? finalize.virtualCluster().startsWith(prefix)
                 : verb.sides().stream()
                         .flatMap(List::stream)
-                        .anyMatch(target -> target.toString().startsWith(prefix));
+                        .anyMatch(target -> target.isIn(cluster));
     }
 
     private void checkVersion(

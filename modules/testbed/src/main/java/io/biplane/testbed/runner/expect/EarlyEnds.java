@@ -57,6 +57,7 @@ public final class EarlyEnds {
         List<String> names = clusters.machines().stream()
                 .filter(machine -> machine.location().hasForgotten())
                 .map(SimNode::name)
+                .filter(name -> !clusters.areOfDifferentOnes(name, crash.host()))
                 .toList();
         return names.isEmpty() || crash.kind() != CheckResult.Kind.INVARIANT
                 ? ""
