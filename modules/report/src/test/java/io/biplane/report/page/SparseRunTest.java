@@ -8,12 +8,6 @@ import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.WrittenLabels;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -49,10 +43,7 @@ final class SparseRunTest {
 
     @BeforeAll
     static void run() throws Exception {
-        ScenarioFile file = ScenarioFile.parse("sparse.yaml", FILE, Overrides.NONE);
-        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "test", List.of());
-        result = new BiplaneEngine()
-                .run(new RunRequest(header, folder, Long.MAX_VALUE, () -> false), RunObserver.NONE);
+        result = Runs.of("sparse.yaml", FILE, folder);
         first = result.variants().get(0);
     }
 

@@ -2,13 +2,7 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -20,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,12 +59,7 @@ class StoryCausesTest {
     private RunResult run(String fault) throws Exception {
         if (!runs.containsKey(fault)) {
             String text = SCENARIO.formatted(FAULTS.get(fault));
-            ScenarioFile file = ScenarioFile.parse("causes.yaml", text, Overrides.NONE);
-            RunHeader header =
-                    new RunHeader(file.scenarios(1), "causes.yaml", "unnamed", List.of());
-            RunRequest request =
-                    new RunRequest(header, folder.resolve(fault), Long.MAX_VALUE, () -> false);
-            runs.put(fault, new BiplaneEngine().run(request, RunObserver.NONE));
+            runs.put(fault, Runs.of("causes.yaml", text, folder.resolve(fault)));
         }
         return runs.get(fault);
     }

@@ -6,13 +6,7 @@ import io.biplane.report.export.MetricsReport;
 import io.biplane.report.picture.LanePicture;
 import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.result.Lane;
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
@@ -51,10 +45,7 @@ final class TwoClustersRunTest {
 
     @BeforeAll
     static void run() throws Exception {
-        ScenarioFile file = ScenarioFile.parse("two.yaml", FILE, Overrides.NONE);
-        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "test", List.of());
-        result = new BiplaneEngine()
-                .run(new RunRequest(header, folder, Long.MAX_VALUE, () -> false), RunObserver.NONE);
+        result = Runs.of("two.yaml", FILE, folder);
         only = result.variants().get(0);
     }
 

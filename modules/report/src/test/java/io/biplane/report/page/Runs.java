@@ -1,0 +1,25 @@
+package io.biplane.report.page;
+
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.BiplaneEngine;
+import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.api.RunResult;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs for tests of pages to look at. */
+final class Runs {
+    private Runs() {}
+
+    /** Of a file's text with seed 1, with all that pictures need. */
+    static RunResult of(String name, String text, Path folder) throws Exception {
+        ScenarioFile file = ScenarioFile.parse(name, text, Overrides.NONE);
+        RunHeader header = new RunHeader(file.scenarios(1), name, "test", List.of());
+        return new BiplaneEngine()
+                .run(new RunRequest(header, folder, Long.MAX_VALUE, () -> false), RunObserver.NONE);
+    }
+}
