@@ -18,8 +18,11 @@ import io.biplane.testbed.runner.driven.DrivenRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -212,9 +215,13 @@ public final class RunningTest {
 
     /** When the steps began that try the cluster, the file's and the test's. */
     LongStream faultsBeganAtNanos() {
-        return Stream.concat(run().scenario().timeline().stream(), trace.begun().stream())
+        Set<String> disturbing = Stream.concat(
+                        run().scenario().timeline().stream(), trace.begun().stream())
                 .filter(TimelineStep::disturbs)
-                .flatMap(step -> run().window(step.id()).stream())
+                .map(TimelineStep::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return run().windows().stream()
+                .filter(window -> disturbing.contains(window.step()))
                 .mapToLong(FaultWindow::fromNanos);
     }
 

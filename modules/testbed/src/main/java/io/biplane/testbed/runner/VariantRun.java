@@ -352,10 +352,8 @@ final class VariantRun implements AutoCloseable {
         }
 
         @Override
-        public Optional<FaultWindow> window(String step) {
-            return timeline.windows().stream()
-                    .filter(window -> window.step().equals(step))
-                    .findFirst();
+        public List<FaultWindow> windows() {
+            return timeline.windows();
         }
 
         @Override

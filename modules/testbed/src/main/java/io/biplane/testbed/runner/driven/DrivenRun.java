@@ -35,7 +35,12 @@ public interface DrivenRun {
     void excuse(String step, StepOutcome.Ending ending);
 
     /** When a step began and was over, by its id; empty while it has not begun. */
-    Optional<FaultWindow> window(String step);
+    default Optional<FaultWindow> window(String step) {
+        return windows().stream().filter(window -> window.step().equals(step)).findFirst();
+    }
+
+    /** Those of all steps that have begun, in that order; made anew with each call. */
+    List<FaultWindow> windows();
 
     /** Whether a step, by its id, waits for a node to have a role; none does for over 10 s. */
     boolean waitsForRole(String step);
