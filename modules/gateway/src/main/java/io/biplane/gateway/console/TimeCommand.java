@@ -6,9 +6,8 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.runner.LiveRun;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,15 +24,14 @@ final class TimeCommand implements ConsoleCommand {
     private final Simulation simulation;
     private final LiveRun run;
     private final Tempo tempo;
-    /** What {@code \time} alone tells. */
-    private String pace = "x1";
-
+    private Pace pace = new Pace("x1", Hurry.NEVER);
     private boolean isPaused;
-    /** {@code \time max} is on. */
-    private boolean isMax;
 
-    /** The {@code \time run} that goes on; one at most. */
-    private final List<Running> running = new ArrayList<>(1);
+    /** The {@code \time run} that goes on. */
+    private Optional<Running> running = Optional.empty();
+
+    /** @param words what {@code \time} alone tells */
+    private record Pace(String words, Hurry hurry) {}
 
     private record Running(Simulation.ControlEvent end, Answer answer) {}
 
@@ -64,10 +62,10 @@ final class TimeCommand implements ConsoleCommand {
             step(step.group(1) == null ? 1 : Integer.parseInt(step.group(1)), answer);
         } else if (rest.equals("max")) {
             endRun();
-            isMax = true;
-            pace = "as fast as it goes while a client waits, x1 otherwise";
+            pace = new Pace(
+                    "as fast as it goes while a client waits, x1 otherwise", Hurry.FOR_CLIENTS);
             tempo.speed(1);
-            tempo.hurry(Hurry.FOR_CLIENTS);
+            tempo.hurry(pace.hurry());
             answer.last(now());
         } else if (speed.matches()) {
             speed(Double.parseDouble(speed.group(1)), answer);
@@ -80,7 +78,7 @@ final class TimeCommand implements ConsoleCommand {
 
     private String now() {
         double seconds = (simulation.nowNanos() - run.zeroNanos()) / 1e9;
-        return String.format(Locale.ROOT, "%.6fs, %s", seconds, isPaused ? "paused" : pace);
+        return String.format(Locale.ROOT, "%.6fs, %s", seconds, isPaused ? "paused" : pace.words());
     }
 
     private void pause(Answer answer) {
@@ -104,9 +102,10 @@ final class TimeCommand implements ConsoleCommand {
             return;
         }
         endRun();
-        isMax = false;
-        pace = "x" + (factor == Math.rint(factor) ? String.valueOf((long) factor) : factor);
-        tempo.hurry(Hurry.NEVER);
+        pace = new Pace(
+                "x" + (factor == Math.rint(factor) ? String.valueOf((long) factor) : factor),
+                Hurry.NEVER);
+        tempo.hurry(pace.hurry());
         tempo.speed(factor);
         answer.last(now());
     }
@@ -118,7 +117,7 @@ final class TimeCommand implements ConsoleCommand {
             endRun();
             tempo.resume();
             tempo.hurry(Hurry.ALWAYS);
-            running.add(new Running(simulation.after(nanos, this::endRun), answer));
+            running = Optional.of(new Running(simulation.after(nanos, this::endRun), answer));
         } catch (BadValue wrong) {
             answer.error("'" + duration + "' is no duration such as 60s or 5m");
         }
@@ -129,9 +128,10 @@ final class TimeCommand implements ConsoleCommand {
         if (running.isEmpty()) {
             return;
         }
-        Running over = running.remove(0);
+        Running over = running.get();
+        running = Optional.empty();
         over.end().cancel();
-        tempo.hurry(isMax ? Hurry.FOR_CLIENTS : Hurry.NEVER);
+        tempo.hurry(pace.hurry());
         if (isPaused) {
             tempo.pause();
         }
