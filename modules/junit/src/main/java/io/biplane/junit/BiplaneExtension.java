@@ -14,8 +14,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.opentest4j.AssertionFailedError;
 
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -86,7 +89,12 @@ public final class BiplaneExtension
             throw new ParameterResolutionException(
                     unknown.getMessage() + "\n" + KNOWN + Injected.types(), unknown);
         }
-        throw thrown;
+        // A limit that suits a test which holds may end one that is made smaller.
+        throw Arrays.stream(thrown.getSuppressed())
+                .filter(found ->
+                        thrown instanceof TimeoutException && found instanceof AssertionFailedError)
+                .findFirst()
+                .orElse(thrown);
     }
 
     @Override

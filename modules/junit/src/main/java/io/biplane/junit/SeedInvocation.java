@@ -44,6 +44,9 @@ record SeedInvocation(
         Runnable begins,
         Optional<Search> alone)
         implements TestTemplateInvocationContext {
+    private static final String STOPPED =
+            "the search for a smaller run was interrupted, as by @Timeout";
+
     /** The one that was asked for. */
     static SeedInvocation wanted(TestPlan plan, TestPlan.Wanted wanted, Optional<Search> alone) {
         return new SeedInvocation(
@@ -96,16 +99,15 @@ record SeedInvocation(
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
             boolean isKnown = (!why.isEmpty() || alone.isPresent()) && plan.isKnownBug(result);
-            Shrinking shrinking = new Shrinking(plan, trial, run);
-            Part smallest =
-                    wanted.part().isWhole() && !isKnown ? shrinking.smallest(limit) : wanted.part();
-            Path own = smallest.equals(wanted.part()) ? folder : folder.resolve("smallest");
-            Run told = own.equals(folder) ? run : reported(trial, smallest, own);
-            boolean isSame = told.result().kind().equals(result.kind());
-            Attachment.publish(context, isSame ? own : folder);
-            String text = isSame
-                    ? FailureText.of(plan, told.result(), smallest, shrinking.about(told), own)
-                    : FailureText.of(plan, result, wanted.part(), shrinking.unsure(), folder);
+            String text;
+            try {
+                text = told(context, trial, run, wanted.part().isWhole() && !isKnown, folder);
+            } catch (RuntimeException stopped) {
+                if (!Thread.currentThread().isInterrupted()) {
+                    throw stopped;
+                }
+                text = FailureText.of(plan, result, wanted.part(), List.of(STOPPED), folder);
+            }
             if (isKnown) {
                 throw new TestAbortedException(
                         "fails as expected, " + plan.knownBug().get().value() + "\n" + text);
@@ -132,6 +134,20 @@ record SeedInvocation(
             throw assumption;
         });
         alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
+    }
+
+    /** The failure of a run, or of the smallest part of it that has the same. */
+    private String told(
+            ExtensionContext context, Trial trial, Run run, boolean shrinks, Path folder) {
+        Shrinking shrinking = new Shrinking(plan, trial, run);
+        Part smallest = shrinks ? shrinking.smallest(limit) : wanted.part();
+        Path own = smallest.equals(wanted.part()) ? folder : folder.resolve("smallest");
+        Run told = own.equals(folder) ? run : reported(trial, smallest, own);
+        boolean isSame = told.result().kind().equals(run.result().kind());
+        Attachment.publish(context, isSame ? own : folder);
+        return isSame
+                ? FailureText.of(plan, told.result(), smallest, shrinking.about(told), own)
+                : FailureText.of(plan, run.result(), wanted.part(), shrinking.unsure(), folder);
     }
 
     private String notKept(TrialResult failed) {

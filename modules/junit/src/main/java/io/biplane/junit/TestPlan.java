@@ -14,6 +14,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -159,15 +160,25 @@ record TestPlan(
 
     /** JUnit allows such a method where it has one instance for a class. */
     private static void refuseSharedInstance(TestName name, Class<?> type) {
-        for (Method once : AnnotationSupport.findAnnotatedMethods(
-                type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {
-            if (!Modifier.isStatic(once.getModifiers())) {
-                throw refused(
-                        name,
-                        "@BeforeAll " + once.getName() + "() prepares an instance that no seed"
-                                + " has, each has its own: make it static, or a @BeforeEach");
-            }
-        }
+        ofInstance(type, BeforeAll.class).ifPresent(once -> {
+            throw refused(
+                    name,
+                    "@BeforeAll " + once.getName() + "() prepares an instance that no seed"
+                            + " has, each has its own: make it static, or a @BeforeEach");
+        });
+        ofInstance(type, AfterAll.class).ifPresent(once -> {
+            throw refused(
+                    name,
+                    "@AfterAll " + once.getName() + "() looks at an instance that no seed"
+                            + " has, each has its own: make it and its fields static, or an @AfterEach");
+        });
+    }
+
+    private static Optional<Method> ofInstance(Class<?> type, Class<? extends Annotation> kind) {
+        return AnnotationSupport.findAnnotatedMethods(type, kind, HierarchyTraversalMode.TOP_DOWN)
+                .stream()
+                .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                .findFirst();
     }
 
     /** By name: JUnit has such classes from 5.13 on. */

@@ -136,13 +136,25 @@ record TestScenario(
 
         /** @param written the nearest first; one without a file changes that of the next */
         void file(List<Written<Scenario>> written) {
+            int distance = Integer.MAX_VALUE;
             for (Written<Scenario> scenario : written) {
-                Arrays.stream(scenario.annotation().set())
-                        .forEach(setting -> set(scenario, setting));
-                path = scenario.annotation().value();
-                if (!path.isEmpty()) {
+                if (scenario.distance() > distance) {
                     return;
                 }
+                Arrays.stream(scenario.annotation().set())
+                        .forEach(setting -> set(scenario, setting));
+                String named = scenario.annotation().value();
+                if (named.isEmpty() || named.equals(path)) {
+                    continue;
+                }
+                if (!path.isEmpty()) {
+                    throw TestPlan.refused(
+                            test,
+                            "@Scenario(\"" + path + "\") and @Scenario(\"" + named
+                                    + "\") contradict: name the file on the test itself");
+                }
+                path = named;
+                distance = scenario.distance();
             }
         }
 

@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.biplane.kernel.sim.Simulation;
 
@@ -36,6 +37,12 @@ class ConsoleLauncherTest {
             assertThat(simulation.nowNanos()).isPositive();
         }
 
+        /** A console has JUnit 4, so AssertJ throws its exception. */
+        @BiplaneTest(seeds = 1)
+        void assumes(Simulation simulation) {
+            assumeThat(simulation.seed()).isZero();
+        }
+
         @BiplaneTest(seeds = 2)
         void fails(Simulation simulation) {
             throw new AssertionError("after " + simulation.nowNanos() + " ns");
@@ -57,6 +64,7 @@ class ConsoleLauncherTest {
                         "mvn test -Dtest='" + Shown.class.getName() + "#fails'"
                                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dbiplane.seed=1",
                         "after 0 ns",
+                        "1 tests aborted",
                         "1 tests failed");
         // Where no folder can be attached, an entry has its path.
         Path report = folder.resolve("out/" + Shown.class.getName() + ".fails/s1");

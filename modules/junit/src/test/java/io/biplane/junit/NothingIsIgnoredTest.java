@@ -2,6 +2,7 @@ package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.biplane.base.random.SimRandom;
@@ -13,11 +14,14 @@ import io.biplane.junit.sim.Sql;
 import io.biplane.kernel.sim.Simulation;
 
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -29,6 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +42,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** What a test says is heeded wherever it stands, or the test is refused; it never just passes. */
@@ -200,9 +207,90 @@ class NothingIsIgnoredTest {
         void runs(SimClock clock) {}
     }
 
+    @Retention(RetentionPolicy.RUNTIME)
+    @BiplaneTest(seeds = 1)
+    @Scenario("missing.yaml")
+    @Nodes(3)
+    @interface OutageTest {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Scenario(set = "strict=false")
+    @interface Lenient {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Nodes(5)
+    @interface Large {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Scenario("too-slow.yaml")
+    @interface TooSlow {}
+
+    @Scenario("missing.yaml")
+    interface Outage {}
+
+    static class SetsWhatIsComposed {
+        @OutageTest
+        @Scenario(set = "strict=false")
+        void runs(SimClock clock) {}
+    }
+
+    static class ComposedTwice {
+        @Lenient
+        @OutageTest
+        void runs(SimClock clock) {}
+    }
+
+    static class TwoFiles {
+        @TooSlow
+        @OutageTest
+        void runs(SimClock clock) {}
+    }
+
+    static class TwoSizes {
+        @Large
+        @OutageTest
+        void runs(SimClock clock) {}
+    }
+
+    @Lenient
+    static class Implements implements Outage {
+        @BiplaneTest(seeds = 1)
+        void runs(SimClock clock) {}
+    }
+
+    static class PlainAndComposed {
+        @Test
+        @TooSlow
+        void runs() {}
+    }
+
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class LooksAtTheEnd {
+        @AfterAll
+        void look() {}
+
+        @BiplaneTest(seeds = 1)
+        void runs(SimClock clock) {}
+    }
+
+    static class TimesByTheWall {
+        @BiplaneTest(seeds = 1)
+        void runs(SimClock clock) {
+            assertTimeout(Duration.ofSeconds(30), () -> clock.run("1s"));
+        }
+    }
+
     static Stream<Arguments> it_is_red() {
         return Stream.of(
                 Arguments.of(Inherits.class, "@Scenario(\"missing.yaml\"): there is no such file"),
+                Arguments.of(SetsWhatIsComposed.class, "there is no such file"),
+                Arguments.of(ComposedTwice.class, "there is no such file"),
+                Arguments.of(Implements.class, "there is no such file"),
+                Arguments.of(TwoFiles.class, "contradict: name the file on the test itself"),
+                Arguments.of(TwoSizes.class, "neither is nearer: write @Nodes"),
+                Arguments.of(PlainAndComposed.class, "@TooSlow does nothing to this test"),
+                Arguments.of(LooksAtTheEnd.class, "@AfterAll look() looks at an instance"),
+                Arguments.of(TimesByTheWall.class, "Assertions.assertTimeout"),
                 Arguments.of(SetsAndCompares.class, "keys=20,clients=2 kv.p99 < 1"),
                 Arguments.of(Contradicts.class, "@Scenario(set = \"version=24.3\") contradict"),
                 Arguments.of(Plain.class, "@Seed does nothing to this test"),
@@ -302,8 +390,52 @@ class NothingIsIgnoredTest {
         }
     }
 
+    abstract static class Dozes {
+        @BeforeEach
+        void prepare() throws InterruptedException {
+            Thread.sleep(1);
+        }
+    }
+
+    static class Awake extends Dozes {
+        @Override
+        @BeforeEach
+        void prepare() {}
+
+        @BiplaneTest(seeds = 1)
+        void runs(Simulation simulation, SimClock clock) {
+            clock.run("1s");
+        }
+    }
+
+    @RealTimeAllowed("it stands for smaller runs that take long")
+    static class SlowToShrink {
+        private static final AtomicInteger RUNS = new AtomicInteger();
+
+        @BiplaneTest(seeds = 1)
+        @Timeout(10)
+        void runs(Chaos chaos, SimClock clock) throws InterruptedException {
+            if (RUNS.incrementAndGet() > 2) {
+                new CountDownLatch(1).await();
+            }
+            chaos.kill("n1");
+            clock.run("100ms");
+            fail("broken");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_timeout_hides_no_failure_that_is_being_made_smaller() {
+        assertThat(Launched.run(SlowToShrink.class, folder).messages())
+                .singleElement()
+                .asString()
+                .startsWith("mvn test")
+                .contains("broken", "was interrupted, as by @Timeout");
+    }
+
     @ParameterizedTest
-    @ValueSource(classes = {LooksAtItsFuture.class, OwnActors.class, Allowed.class})
+    @ValueSource(classes = {Awake.class, LooksAtItsFuture.class, OwnActors.class, Allowed.class})
     void it_is_green(Class<?> test) {
         assertThat(Launched.run(test, folder).lines()).containsExactly("successful seeds 1 to 1");
     }

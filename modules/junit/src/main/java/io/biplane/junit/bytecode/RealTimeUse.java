@@ -31,6 +31,9 @@ public final class RealTimeUse {
             Map.entry("scala/concurrent/ExecutionContext", List.of("global")),
             Map.entry("akka/dispatch/ExecutionContexts", List.of("global")),
             Map.entry("org/awaitility/Awaitility", List.of("await", "with", "given", "waitAtMost")),
+            Map.entry(
+                    "org/junit/jupiter/api/Assertions",
+                    List.of("assertTimeout", "assertTimeoutPreemptively")),
             Map.entry("org/mockito/Mockito", List.of("timeout", "after")),
             Map.entry("org/mockito/BDDMockito", List.of("timeout", "after")),
             Map.entry("java/util/Timer", List.of("<init>")),

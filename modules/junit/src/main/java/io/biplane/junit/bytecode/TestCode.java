@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.objectweb.asm.Type;
 
 import java.lang.annotation.Annotation;
@@ -116,12 +117,12 @@ public final class TestCode {
     /** What is called beside the test: an instance is made, and prepared. */
     private void addAround(Class<?> test) {
         addMaking(test);
-        for (Class<?> type : familyOf(test)) {
-            Arrays.stream(type.getDeclaredMethods())
-                    .filter(method -> Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class)
-                            .anyMatch(kind -> AnnotationSupport.isAnnotated(method, kind)))
-                    .forEach(this::add);
-        }
+        Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class)
+                .flatMap(kind ->
+                        AnnotationSupport.findAnnotatedMethods(
+                                test, kind, HierarchyTraversalMode.TOP_DOWN)
+                                .stream())
+                .forEach(this::add);
     }
 
     private void add(Method method) {

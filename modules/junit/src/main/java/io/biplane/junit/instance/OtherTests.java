@@ -4,6 +4,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -18,8 +19,10 @@ public final class OtherTests implements BeforeEachCallback {
         }
         Method method = context.getRequiredTestMethod();
         for (Annotation written : method.getAnnotations()) {
-            ExtendWith extended = written.annotationType().getAnnotation(ExtendWith.class);
-            if (extended != null && List.of(extended.value()).contains(OtherTests.class)) {
+            if (AnnotationSupport.findRepeatableAnnotations(
+                            written.annotationType(), ExtendWith.class)
+                    .stream()
+                    .anyMatch(extended -> List.of(extended.value()).contains(OtherTests.class))) {
                 throw new ExtensionConfigurationException(
                         context.getRequiredTestClass().getSimpleName() + "." + method.getName()
                                 + ": @" + written.annotationType().getSimpleName()

@@ -8,6 +8,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.TestAbortedException;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 /** Calls a test method as JUnit does, as often as there are seeds. */
 public final class TestBody {
     private static final String AUTO_CLOSE = "org.junit.jupiter.api.AutoClose";
+
+    private static final String OLD_ASSUMPTION = "org.junit.internal.AssumptionViolatedException";
 
     private final ExtensionContext context;
     private final ExecutableInvoker invoker;
@@ -101,8 +104,17 @@ public final class TestBody {
         try {
             body.run();
         } catch (Throwable failure) {
-            thrown.add(failure);
+            thrown.add(
+                    isOldAssumption(failure)
+                            ? new TestAbortedException(failure.getMessage(), failure)
+                            : failure);
         }
+    }
+
+    /** AssertJ throws that of JUnit 4 wherever it finds it, and Jupiter skips a test by it. */
+    private static boolean isOldAssumption(Throwable failure) {
+        return Stream.<Class<?>>iterate(failure.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> type.getName().equals(OLD_ASSUMPTION));
     }
 
     private static List<Method> methods(

@@ -2,6 +2,7 @@ package io.biplane.junit.instance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -12,9 +13,11 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,20 +52,67 @@ public record TestElements(Method method, List<Class<?>> classes) {
      */
     public record Written<A extends Annotation>(A annotation, int distance) {}
 
-    /** The nearest annotation of a type. */
+    /**
+     * The nearest annotation of a type.
+     *
+     * @throws ExtensionConfigurationException when two that differ are as near
+     */
     public <A extends Annotation> Optional<Written<A>> nearest(Class<A> type) {
-        return all(type).stream().findFirst();
+        List<Written<A>> all = all(type);
+        for (Written<A> other : all) {
+            if (other.distance() == all.get(0).distance() && !other.equals(all.get(0))) {
+                throw new ExtensionConfigurationException(method.getName() + ": "
+                        + all.get(0).annotation() + " and " + other.annotation()
+                        + " contradict, and neither is nearer: write @" + type.getSimpleName()
+                        + " on the test itself");
+            }
+        }
+        return all.stream().findFirst();
     }
 
-    /** That of the method, of its class and what this extends, then of the classes around it. */
+    /**
+     * Those of the method, of its class and what this implements and extends, then of the classes
+     * around it. What an annotation is composed of comes right behind what stands beside it.
+     */
     public <A extends Annotation> List<Written<A>> all(Class<A> type) {
-        List<AnnotatedElement> elements = elements().toList();
-        return IntStream.range(0, elements.size())
+        List<List<AnnotatedElement>> rings = new ArrayList<>();
+        Set<AnnotatedElement> seen = new HashSet<>();
+        elements().forEach(element -> addRings(List.of(element), rings, seen));
+        return IntStream.range(0, rings.size())
                 .boxed()
-                .flatMap(distance -> AnnotationSupport.findAnnotation(elements.get(distance), type)
-                        .map(annotation -> new Written<>(annotation, distance))
-                        .stream())
+                .flatMap(distance -> rings.get(distance).stream()
+                        .map(element -> element.getDeclaredAnnotation(type))
+                        .filter(Objects::nonNull)
+                        .map(annotation -> new Written<>(annotation, distance)))
                 .toList();
+    }
+
+    /** Adds elements that are equally near, their annotations' types, and their interfaces. */
+    private static void addRings(
+            List<? extends AnnotatedElement> elements,
+            List<List<AnnotatedElement>> rings,
+            Set<AnnotatedElement> seen) {
+        List<AnnotatedElement> ring = new ArrayList<>(elements);
+        ring.removeIf(element -> !seen.add(element));
+        if (ring.isEmpty()) {
+            return;
+        }
+        rings.add(ring);
+        addRings(
+                ring.stream()
+                        .flatMap(element -> Stream.of(element.getDeclaredAnnotations()))
+                        .map(Annotation::annotationType)
+                        .toList(),
+                rings,
+                seen);
+        addRings(
+                ring.stream()
+                        .flatMap(element -> element instanceof Class<?> type
+                                ? Stream.of(type.getInterfaces())
+                                : Stream.empty())
+                        .toList(),
+                rings,
+                seen);
     }
 
     private Stream<AnnotatedElement> elements() {
