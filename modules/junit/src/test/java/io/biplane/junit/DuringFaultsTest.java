@@ -109,6 +109,31 @@ class DuringFaultsTest {
                         Arrays.asList(noon, null),
                         null,
                         LocalTime.MAX);
+        assertThat(sql.query("SELECT 'EUR'::CHAR(3), '{\"a\": 1}'::JSONB").get(0))
+                .containsExactly("EUR", "{\"a\": 1}");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "load.kv={ workload: kv, clients: 1, model: closed, rate: 50/s, timeout: 2s }")
+    void a_client_that_gives_up_within_a_stretch_has_waited_without_end(
+            Chaos chaos, SimClock clock, Load load) {
+        clock.run("100ms");
+        chaos.isolate("all_nodes");
+        clock.run("1900ms");
+        Duration late = clock.now();
+        clock.run("1s");
+
+        assertThat(load.since(late).slowest()).isEqualTo(Load.ENDLESS);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_restart_that_is_under_way_may_be_healed(Chaos chaos, SimClock clock) {
+        Fault restart = chaos.inject("restart: n2");
+        clock.run("100ms");
+
+        restart.heal();
+
+        clock.await(restart::isOver).within("20s");
     }
 
     @BiplaneTest(seeds = 1)

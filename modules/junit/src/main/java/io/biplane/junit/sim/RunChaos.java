@@ -195,8 +195,11 @@ final class RunChaos implements Chaos {
             boolean hasEnded = step.verb().facts().takesFor()
                     && window(step).isPresent()
                     && !RunningTest.here().run().isInForce(step.id());
-            // A move has started its node already.
-            if (!isOver() && !hasEnded && !(step.verb() instanceof ProcessVerb.MoveNode)) {
+            // A move or a restart starts its node by itself.
+            boolean starts = step.verb() instanceof ProcessVerb.MoveNode
+                    || step.verb() instanceof ProcessVerb.Restart
+                            && window(step).isPresent();
+            if (!isOver() && !hasEnded && !starts) {
                 end("heal: " + step.id());
             }
         }

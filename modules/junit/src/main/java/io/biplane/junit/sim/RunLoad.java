@@ -4,6 +4,7 @@ import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.threads.Confined;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.LatencySummary;
@@ -87,9 +88,19 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         }
         long timeoutNanos = spec().timeoutNanos();
         return total.unanswered() > 0 && nanos >= timeoutNanos
+                        || nanos >= over.maxNanos() && hasGivenUpEarlier()
                 ? endless("clients of " + spec().name() + " have given up after their timeout of "
                         + DurationText.print(timeoutNanos))
                 : Duration.ofNanos(nanos);
+    }
+
+    /** Whether a client of a closed load has given up within the stretch what was due before it. */
+    private boolean hasGivenUpEarlier() {
+        long timeoutNanos = spec().timeoutNanos();
+        Samples.Window before =
+                new Samples.Window(Math.max(0, fromNanos - timeoutNanos + 1), fromNanos);
+        return spec().arrivals().model() == Arrivals.Model.CLOSED
+                && samples().total("", before).response().maxNanos() >= timeoutNanos;
     }
 
     private static Duration endless(String why) {

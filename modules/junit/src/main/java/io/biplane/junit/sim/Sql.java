@@ -14,7 +14,8 @@ public interface Sql {
      * The rows of a query. Values are {@code Long}, {@code String}, {@code Boolean} and what else
      * the columns' types are; null for NULL. Dates and times are {@code LocalDate},
      * {@code LocalTime}, {@code LocalDateTime} and, in UTC, {@code OffsetDateTime}; an array is a
-     * {@code List}.
+     * {@code List}. CHAR and JSONB are their texts; BYTES and INTERVAL are Biplane's {@code Bytes}
+     * and {@code Interval}.
      *
      * @throws AssertionError with SQLSTATE and message when it fails, or nobody answers for 30
      *     virtual seconds

@@ -130,4 +130,9 @@ public final class JsonbKind extends Kind {
     public boolean isMergedByConcat() {
         return true;
     }
+
+    @Override
+    public String toJava(Object value) {
+        return format(value);
+    }
 }

@@ -117,4 +117,9 @@ public final class CharKind extends Kind {
                 new Conversion(STRING, this, ASSIGNMENT, text -> new PaddedText((String) text)),
                 new Conversion(VARCHAR, this, ASSIGNMENT, text -> new PaddedText((String) text)));
     }
+
+    @Override
+    public String toJava(Object value) {
+        return value.toString();
+    }
 }
