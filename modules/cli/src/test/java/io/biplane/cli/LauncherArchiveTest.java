@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,56 @@ class LauncherArchiveTest {
                     .as("one for each Java, and none of the former jars")
                     .hasSize(2);
         }
+    }
+
+    @Test
+    void when_itIsCutShortOrItsJarsAreCopies_then_itIsMadeAnew() throws Exception {
+        String used = launch(0, waiting())
+                .lines()
+                .filter(line -> line.startsWith(ARCHIVE))
+                .findFirst()
+                .orElseThrow();
+
+        Files.writeString(Path.of(used.substring(ARCHIVE.length())), "cl");
+        assertThat(launch(0, Map.of("CI", "true"))).doesNotContain(ARCHIVE);
+        assertThat(launch(0, waiting())).contains(ARCHIVE);
+        Files.setLastModifiedTime(root.resolve("lib/biplane-cli-0.jar"), FileTime.fromMillis(0));
+        assertThat(launch(0, waiting())).contains(ARCHIVE);
+        assertThat(launch(0, waiting())).contains(ARCHIVE);
+
+        assertThat(trainings()).isEqualTo(3);
+    }
+
+    @Test
+    void when_itIsUnpackedIntoAProject_then_thatIsNotBuilt() throws Exception {
+        Files.createFile(root.resolve("pom.xml"));
+
+        assertThat(launch(0, Map.of("CI", "true"))).contains(root.resolve("lib").toString());
+    }
+
+    @Test
+    void when_aShellFindsItOnThePath_then_itFindsItsJars() throws Exception {
+        Assumptions.assumeTrue(Files.exists(Path.of("/bin/bash")), "bash looks there for a script");
+        assertThat(root.resolve("biplane").toFile().setExecutable(true)).isTrue();
+        ProcessBuilder builder =
+                new ProcessBuilder("/bin/bash", "biplane").directory(folder.toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "PATH",
+                        root + ":/usr/bin:/bin",
+                        "JAVA_HOME",
+                        folder.resolve("jre").toString(),
+                        "CI",
+                        "true",
+                        "JAVA_TOOL_OPTIONS",
+                        "\"-XX:+UseG1GC\""));
+
+        byte[] printed =
+                builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
+
+        assertThat(new String(printed, StandardCharsets.UTF_8))
+                .contains(root.resolve("lib").toString())
+                .doesNotContain("UseSerialGC");
     }
 
     @Test
