@@ -14,6 +14,10 @@ die() {
     exit 2
 }
 
+# A block of YAML ends with a line break.
+for input in MODE FAIL_ON SEEDS_MIN BUDGET CORPUS; do
+    eval "$input=\$(printf '%s' \"\$$input\")"
+done
 case $MODE in gate | nightly | replay) ;; *) die "mode: '$MODE' is not gate, nightly or replay" ;; esac
 case $FAIL_ON in inconclusive | broken | never) ;; *) die "fail-on: '$FAIL_ON' is not inconclusive, broken or never" ;; esac
 case $SEEDS_MIN in '' | 0* | *[!0-9]* | ?????*) die "seeds-min: '$SEEDS_MIN' is not a number from 1 to 9999" ;; esac
@@ -29,6 +33,17 @@ set -- $SCENARIOS
 for file in "$@"; do
     [ -f "$file" ] || die "scenarios: there is no file $file"
 done
+# As the command counts them: once, by however many names.
+distinct=
+for file in "$@"; do
+    for earlier in $distinct; do
+        # shellcheck disable=SC3013
+        ! [ "$file" -ef "$earlier" ] || continue 2
+    done
+    distinct="$distinct $file"
+done
+# shellcheck disable=SC2086
+set -- $distinct
 for file in ${REGRESSIONS:-}; do
     [ -f "$file" ] || die "regressions: there is no file $file"
 done
@@ -38,6 +53,8 @@ rm -rf "$store/latest" "$store/swarm-corpus.tsv" "$store/more.md"
 
 [ ! -d "$CORPUS" ] || die "corpus: $CORPUS is a folder; name a file"
 [ "$MODE" != replay ] || [ -n "$CORPUS" ] || die "corpus: there is none, and mode replay runs nothing else"
+# No file is made until a seed has failed; but its name may be mistyped, too.
+[ -z "$CORPUS" ] || [ -f "$CORPUS" ] || echo "::warning::there is no file $CORPUS: no seed has failed so far, or the corpus has another name"
 known=
 if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     wrong=$(tr -d '\r' <"$CORPUS" | awk -F '\t' '/[^ \t]/ && ($1 !~ /^[0-9]+$/ || NF == 2 || NF > 4) { print NR; exit }')
@@ -57,15 +74,15 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     done
 fi
 
-files=$(printf '%s\n' "$@" | sed 's|^\./||' | sort -u | wc -l)
+files=$#
 floors=--gate
 case $MODE in
     gate)
         # The same tree gives the same seeds, so that a second try is no second chance.
-        if tree=$(git rev-parse --verify -q 'HEAD^{tree}' 2>/dev/null); then
+        if tree=$(git -C "$(dirname -- "$1")" rev-parse --verify -q 'HEAD^{tree}' 2>/dev/null); then
             first=$((0x$(printf '%.7s' "$tree")))
         else
-            first=$(cat -- "$@" | cksum | cut -d ' ' -f 1)
+            first=$({ printf '%s' "${GITHUB_SHA:-}" && cat -- "$@"; } | cksum | cut -d ' ' -f 1)
         fi
         seeds=$first..$((first + SEEDS_MIN - 1))
         ;;
@@ -78,10 +95,6 @@ case $MODE in
         # The end of the budget is how a night ends, so it has floors and is no gate.
         count=$(printf '%s\n' "$known" | tr , '\n' | awk -v first="$first" -v size="$size" 'NF && ($1 < first || $1 >= first + size)' | wc -l)
         floors=--floor=runs=$(((SEEDS_MIN + count) * files))
-        # The command begins with what its corpus names for a file; the night may end before the rest.
-        for seed in $(printf '%s' "$known" | tr , ' '); do
-            for file in "$@"; do printf '%s\tunknown\t%s\n' "$seed" "${file#./}"; done
-        done >>"$store/swarm-corpus.tsv"
         ;;
     replay)
         # A few seeds have a part of the faults.
@@ -89,6 +102,10 @@ case $MODE in
         floors="--gate --floor=faults=0 --floor=sometimes=0 --floor=served=0"
         ;;
 esac
+# The command begins with what its corpus names for a file; the budget may end before the rest.
+for seed in $(printf '%s' "$known" | tr , ' '); do
+    for file in "$@"; do printf '%s\tunknown\t%s\n' "$seed" "${file#./}"; done
+done >>"$store/swarm-corpus.tsv"
 for floor in ${FLOORS:-}; do
     floors="$floors --floor=$floor"
 done
@@ -115,7 +132,7 @@ finish() {
 undecided=0
 for file in ${REGRESSIONS:-}; do
     rm -rf "$store/regressions/latest"
-    "$biplane" run "$file" --color never --out "$store/regressions" >"$store/log.txt" 2>&1 && code=0 || code=$?
+    "$biplane" run "$file" --color never --annotate github --out "$store/regressions" >"$store/log.txt" 2>&1 && code=0 || code=$?
     cat "$store/log.txt"
     # A Java that cannot start ends with 1 too.
     [ "$code" != 1 ] || [ -d "$store/regressions/latest" ] || code=70
@@ -142,8 +159,6 @@ if [ -z "$seeds" ] && [ -s "$CORPUS" ] && grep -q '^[0-9]' "$CORPUS"; then
     output seeds-run 0
     finish 3
 elif [ -z "$seeds" ]; then
-    # No file is made until a seed has failed; but its name may be mistyped, too.
-    [ -f "$CORPUS" ] || echo "::warning::there is no file $CORPUS: no seed has failed so far, or the corpus has another name"
     echo "::notice::there is no seed in the corpus yet, so nothing was replayed"
     output verdict "$(verdict_of "$undecided")"
     output seeds-run 0
@@ -174,8 +189,12 @@ rm -f "$store/pipe"
 [ "$code" != 1 ] || [ -f "$store/latest/seeds.tsv" ] || code=70
 
 # A night's floor counts runs, so others would stand in for a seed that hangs; for one of the corpus none may.
-if [ "$code" = 0 ] && [ -f "$store/latest/seeds.tsv" ]; then
-    awk -F '\t' -v known=",$known," -v files="$files" '{ rows[$2]++ } $3 == "ran_out" {
+if { [ "$code" = 0 ] || [ "$code" = 3 ]; } && [ -f "$store/latest/seeds.tsv" ]; then
+    once_broken=$([ ! -f "$CORPUS" ] || tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 && $2 !~ / / { sub(/^\.\//, "", $3); printf ",%s:%s", $3, $1 }')
+    awk -F '\t' -v known=",$known," -v files="$files" -v once_broken="$once_broken," '{ rows[$2]++; sub(/^\.\//, "", $1) }
+        $3 == "vacuous" && index(once_broken, "," $1 ":" $2 ",") {
+        lacks++; print "::error::seed " $2 " of " $1 " was broken once, and tries nothing now: no fault took effect, or nothing was served; keep it among the regressions, or remove it from the corpus" }
+        $3 == "ran_out" {
         is_known = index(known, "," $2 ","); lacks += is_known
         if (is_known || ++told <= 5) print (is_known ? "::error::" : "::warning::") "seed " $2 " of " $1 " ran out: it hangs, or a check or bound is undecided" }
         END { for (i = 2; i < split(known, seeds, ","); i++) if (seeds[i] != "" && rows[seeds[i]] < files + 0) {
@@ -183,6 +202,7 @@ if [ "$code" = 0 ] && [ -f "$store/latest/seeds.tsv" ]; then
             exit lacks > 0 }' "$store/latest/seeds.tsv" || code=3
 fi
 
+case $code in 2 | 4) echo "::error::$(grep -v '^::' "$store/log.txt" | grep -m 1 -E '^biplane: |^[^ ]+:[0-9]+:[0-9]+: ' || :)" ;; esac
 [ "$code" != 0 ] || code=$undecided
 verdict=$(verdict_of "$code")
 ran=0

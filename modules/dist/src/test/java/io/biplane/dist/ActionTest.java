@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -216,6 +217,59 @@ class ActionTest {
         assertThat(ended.log()).contains("::error::seed 8 of the corpus was not over");
         Files.writeString(corpus, "7\n17\n");
         assertThat(run(0, "mode", "nightly", "corpus", "seeds.tsv").code()).isEqualTo(3);
+    }
+
+    @Test
+    void when_aSeedOfTheCorpusTriesNothingInItsOwnFile_then_noOtherFileMakesUpForIt()
+            throws Exception {
+        Files.writeString(folder.resolve("command"), """
+                #!/bin/sh
+                mkdir "$RUNNER_TEMP/biplane/latest"
+                printf 'file\\tseed\\tverdict\\na.yaml\\t7\\theld\\nb.yaml\\t7\\tvacuous\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                """);
+        Path corpus = Files.writeString(action.workspace().resolve("seeds.tsv"), "7\tx\ta.yaml\n");
+        assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").code()).isZero();
+
+        Files.writeString(corpus, "7\tx\tb.yaml\n");
+        Action.Ended ended = run(0, "mode", "replay", "corpus", "seeds.tsv");
+
+        assertThat(ended.code()).isEqualTo(3);
+        assertThat(ended.log())
+                .contains("::error::seed 7 of b.yaml was broken once, and tries nothing now");
+    }
+
+    /** As a checkout with a path, a block of YAML and a link make them. */
+    @Test
+    void when_aGateIsWrittenOtherwise_then_itHasItsCorpusFirstAndSeedsOfItsTree() throws Exception {
+        assertThat(run(0, "corpus", "seeds.tsv").log())
+                .contains("::warning::there is no file seeds.tsv");
+        Files.writeString(action.workspace().resolve("seeds.tsv"), "9000000000\n");
+        Files.createSymbolicLink(action.workspace().resolve("scenarios/c.yaml"), Path.of("a.yaml"));
+        List<String> seeds = new ArrayList<>();
+        for (String code : List.of("one", "another")) {
+            Files.writeString(action.workspace().resolve("scenarios/code"), code);
+            git("-C", "scenarios", "init", "-q");
+            git("-C", "scenarios", "add", ".");
+            git(
+                    "-C",
+                    "scenarios",
+                    "-c",
+                    "user.name=a",
+                    "-c",
+                    "user.email=a@example.org",
+                    "commit",
+                    "-q",
+                    "-m",
+                    "a");
+            run(0, "corpus", "seeds.tsv\n", "mode", "gate\n");
+            seeds.add(seeds());
+        }
+
+        assertThat(seeds).doesNotHaveDuplicates().allMatch(some -> some.startsWith("9000000000,"));
+        assertThat(asked()).startsWith("swarm", "scenarios/a.yaml", "scenarios/b.yaml", "--seeds");
+        assertThat(folder.resolve("temp/biplane/swarm-corpus.tsv"))
+                .content()
+                .contains("9000000000\tunknown\tscenarios/a.yaml");
     }
 
     @Test
