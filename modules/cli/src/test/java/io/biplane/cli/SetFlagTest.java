@@ -70,6 +70,23 @@ class SetFlagTest {
                 "clusters.e.versoin=25.2",
                 "unknown key 'versoin' in cluster (did you mean 'version'?)"
             },
+            {
+                "4",
+                "settings.kv.rangefeed.enabled=true",
+                "in quotes: clusters.*.settings.\"kv.rangefeed.enabled\""
+            },
+            {"4", "horizon=400ms", "--set horizon=400ms is too short; 21.5s would do"},
+            {
+                "4",
+                "timeline.crash.kill.node={ one_of: [n1, n2, n3, n3, n4] }",
+                "there is no node 'n4'"
+            },
+            {
+                "0",
+                "faults=power_off",
+                "has no power_off, so all its steps are left out; it has: kill"
+            },
+            {"0", "clusters.e.version=24.3", "is judged: none of it is for version=24.3"},
             {"4", "clusters.e.nodes=many", "'many'"},
             {"4", "clusters.e.regions=[a", "not YAML"},
         };

@@ -13,6 +13,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
+import io.biplane.scenario.source.Problem;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +30,9 @@ import java.util.concurrent.Callable;
 /** {@code biplane lint}: checks scenario files and shows every mistake at once. */
 @Command(name = "lint", description = "Check scenario files; all mistakes at once.")
 final class LintCommand implements Callable<Integer> {
+    /** Our choice: one of five choices is missed in one file of a thousand. */
+    private static final int OTHER_SEEDS = 32;
+
     private final CliEnvironment environment;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Scenario files.")
@@ -66,7 +70,7 @@ final class LintCommand implements Callable<Integer> {
         Problems problems = new Problems(environment, consoleFlags);
         for (Path file : files) {
             try {
-                ScenarioFile sound = scenarioFlags.load(file, environment);
+                ScenarioFile sound = load(file);
                 Problems.printNotes(notes(sound), environment);
                 show(sound);
             } catch (InvalidScenario invalid) {
@@ -81,7 +85,7 @@ final class LintCommand implements Callable<Integer> {
         List<LintJson> all = new ArrayList<>();
         for (Path file : files) {
             try {
-                ScenarioFile sound = scenarioFlags.load(file, environment);
+                ScenarioFile sound = load(file);
                 all.add(LintJson.of(sound, notes(sound), expanded));
             } catch (InvalidScenario invalid) {
                 all.add(LintJson.of(file, invalid));
@@ -95,6 +99,24 @@ final class LintCommand implements Callable<Integer> {
             json.writeEndArray();
         }));
         return all.stream().allMatch(LintJson::isSound) ? ExitCode.OK : ExitCode.BAD_SCENARIO;
+    }
+
+    /** Only the choice that a seed draws is held against the cluster, so further seeds draw. */
+    private ScenarioFile load(Path path) throws InvalidScenario {
+        ScenarioFile file = scenarioFlags.load(path, environment);
+        int others = (file.text() + scenarioFlags.arguments()).contains("one_of") ? OTHER_SEEDS : 0;
+        for (long seed = 1; seed <= others; seed++) {
+            try {
+                file.scenarios(seed);
+            } catch (InvalidScenario drawn) {
+                String with = "with seed " + seed + " ";
+                throw new InvalidScenario(drawn.problems().stream()
+                        .map(one -> new Problem(
+                                one.position(), one.kind(), with + one.message(), one.remedy()))
+                        .toList());
+            }
+        }
+        return file;
     }
 
     /** What the file's own words give, and what its topology does. */

@@ -153,8 +153,9 @@ public final class ScenarioFile {
             }
         }
         if (!problems.isEmpty()) {
-            throw new InvalidScenario(
-                    problems.stream().sorted(Problem.IN_FILE_ORDER).toList());
+            throw new InvalidScenario(ShortHorizon.advise(problems, overrides).stream()
+                    .sorted(Problem.IN_FILE_ORDER)
+                    .toList());
         }
         return scenarioFile;
     }

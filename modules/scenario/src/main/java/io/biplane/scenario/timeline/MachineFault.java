@@ -279,7 +279,7 @@ public sealed interface MachineFault extends Verb
      */
     record ClockJump(List<Target> nodes, long byNanos) implements OfClock {
         public static final VerbFacts FACTS =
-                new VerbFacts("clock_jump", VerbFacts.Course.LEAVES, true, VerbFacts.Effect.NONE);
+                new VerbFacts("clock_jump", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
 
         public ClockJump {
             nodes = List.copyOf(nodes);

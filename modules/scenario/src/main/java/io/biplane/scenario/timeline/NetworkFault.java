@@ -198,7 +198,7 @@ public sealed interface NetworkFault extends Verb {
         public String label(List<List<String>> names) {
             String slower = extra.isZero() ? "" : " by " + Amounts.latency(extra);
             String lossy = lossFraction == 0 ? "" : " with loss " + Amounts.share(lossFraction);
-            String bursts = burstNanos == 0 ? "" : " in bursts";
+            String bursts = burstNanos == 0 ? "" : " in bursts of " + Amounts.duration(burstNanos);
             String narrow = bytesPerSecond == 0 ? "" : " at " + Amounts.bandwidth(bytesPerSecond);
             return labelled(names, " | ") + slower + lossy + bursts + narrow;
         }

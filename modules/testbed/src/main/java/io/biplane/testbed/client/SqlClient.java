@@ -78,13 +78,17 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
 
     /** What a client takes. */
     public sealed interface Command
-            permits Due, TimedOut, Thought, Stop, End, Reconnect, Connection.Signal {}
+            permits Due, Overdue, TimedOut, Thought, Stop, End, Reconnect, Connection.Signal {}
 
     /** The next operation is due. */
     @TraceName("client.due")
     enum Due implements Command {
         INSTANCE
     }
+
+    /** The same since then: the last one was given up, and kept its session waiting on. */
+    @TraceName("client.overdue")
+    record Overdue(long atNanos) implements Command {}
 
     /** Nothing more is due; what was due may still be sent and answered. */
     @TraceName("client.stop")
@@ -146,7 +150,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     @Override
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
-                .onMessage(Due.class, due -> onDue())
+                .onMessage(Due.class, due -> onDue(dueAtOf(drawn)))
+                .onMessage(Overdue.class, due -> onDue(due.atNanos()))
                 .onMessage(Stop.class, stop -> onStop())
                 .onMessage(End.class, end -> onEnd())
                 .onMessage(Reconnect.class, reconnect -> onReconnect())
@@ -158,9 +163,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 .build();
     }
 
-    private Behavior<Command> onDue() {
-        backlog.add(Pending.due(
-                config.load().workload().next(config.number(), drawn, random), dueAtOf(drawn)));
+    private Behavior<Command> onDue(long dueAt) {
+        backlog.add(
+                Pending.due(config.load().workload().next(config.number(), drawn, random), dueAt));
         drawn++;
         if (!config.isClosedLoop()) {
             scheduleOnTime();
@@ -238,13 +243,18 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /** In a closed loop, in which the client may think before its next operation. */
     private void scheduleBehind(Pending last) {
         Duration pause = config.load().workload().pause(config.number(), drawn, random);
-        schedule(Math.max(sinceZero() + pause.toNanos(), config.earliestNanos(drawn, last)));
+        long freeAt =
+                last.isCounted() ? Math.min(sinceZero(), config.runsOutAt(last)) : sinceZero();
+        schedule(Math.max(freeAt + pause.toNanos(), config.earliestNanos(drawn, last)));
     }
 
     private void schedule(long dueAt) {
         if (dueAt < config.load().schedule().untilNanos() && phase == Phase.DUE) {
             long delay = Math.max(0, dueAt - sinceZero());
-            timers.startSingleTimer(Due.INSTANCE, Duration.ofNanos(delay));
+            Command due = config.isClosedLoop() && dueAt < sinceZero()
+                    ? new Overdue(dueAt)
+                    : Due.INSTANCE;
+            timers.startSingleTimer(Due.INSTANCE, due, Duration.ofNanos(delay));
         }
     }
 

@@ -198,7 +198,7 @@ public final class Faults {
                         new Bursts(simulation, random("bursts"), loss, impairment.burstNanos()))
                 : Optional.empty();
         if (loss > 0) {
-            rules.add(network().lose(name, (from, to) -> {
+            rules.add(network().lose(name + " loss " + loss, (from, to) -> {
                 if (!isAcross.test(from, to)) {
                     return 0;
                 }
@@ -206,14 +206,18 @@ public final class Faults {
             }));
         }
         if (impairment.bytesPerSecond() > 0) {
-            rules.add(network().throttle(name, isAcross, impairment.bytesPerSecond()));
+            rules.add(network()
+                    .throttle(
+                            name + " bytes a second " + impairment.bytesPerSecond(),
+                            isAcross,
+                            impairment.bytesPerSecond()));
         }
         Latency extra = impairment.extra();
         if (!extra.isZero() || rules.isEmpty()) {
             SimRandom random = random("slow_network");
             rules.add(network()
                     .add(
-                            name,
+                            name + " mean delay " + extra.meanNanos() + " ns",
                             packet -> isAcross.test(packet.from(), packet.to())
                                     ? PacketVerdict.delay(extra.draw(random))
                                     : PacketVerdict.PASS)

@@ -85,10 +85,12 @@ public final class LiveRun implements AutoCloseable {
         }
         ClusterHealth health = new ClusterHealth(
                 clusters(), targets::nameOf, scenario.loads(), world.loads()::samplesWithWaiting);
-        begin(scenario.timeline())
-                .keep(
-                        scenario.budget().quiet(),
-                        window -> health.atEndOf(window, voters::changedAtNanos));
+        Timeline timeline = timeline(scenario.timeline());
+        // First, so that a window is judged before a fault that is due at its end.
+        timeline.keep(
+                scenario.budget().quiet(),
+                window -> health.atEndOf(window, voters::changedAtNanos));
+        timeline.start();
         world.loads().start();
         for (LoadSpec load : scenario.loads()) {
             // The cluster goes on, and would seem to feel nothing of later faults.
@@ -107,19 +109,17 @@ public final class LiveRun implements AutoCloseable {
      * @param step of a scenario with the same clusters, with an id that no other step has
      */
     public void begin(TimelineStep step) {
-        begin(List.of(step));
+        timeline(List.of(step)).start();
     }
 
-    private Timeline begin(List<TimelineStep> steps) {
-        Timeline timeline = new Timeline(
+    private Timeline timeline(List<TimelineStep> steps) {
+        return new Timeline(
                 simulation(),
                 steps,
                 executor,
                 new Conditions(world, targets, recorder),
                 observer,
                 zeroNanos);
-        timeline.start();
-        return timeline;
     }
 
     /** When the loads and the timeline began, in simulation time. */

@@ -288,8 +288,7 @@ final class TargetResolver {
         return group((Target.Group) target, others, draw);
     }
 
-    private static Optional<String> holder(
-            Target.RangeRole role, PlacedRange range, Set<String> named) {
+    private Optional<String> holder(Target.RangeRole role, PlacedRange range, Set<String> named) {
         SimCluster cluster = range.cluster();
         return switch (role) {
             case LEASEHOLDER -> running(cluster, cluster.leaseholder(range.id()));
@@ -303,10 +302,19 @@ final class TargetResolver {
                                 cluster.leader(range.id()).filter(node::equals).isEmpty())
                         .filter(node -> running(cluster, Optional.of(node)).isPresent())
                         .filter(node -> !named.contains(cluster.nameOf(node)))
-                        .sorted()
-                        .findFirst()
-                        .map(cluster::nameOf);
+                        .map(cluster::nameOf)
+                        .min(fromSeed(cluster));
         };
+    }
+
+    /**
+     * By machine, round and round; each seed begins at the next. So a few seeds have each follower,
+     * and all steps of one seed the same.
+     */
+    private Comparator<String> fromSeed(SimCluster cluster) {
+        List<String> machines = names(cluster.machines());
+        return Comparator.comparingLong(name ->
+                Math.floorMod(machines.indexOf(name) + 1 - scenario.seed(), machines.size()));
     }
 
     private static Optional<String> running(SimCluster cluster, Optional<NodeId> node) {

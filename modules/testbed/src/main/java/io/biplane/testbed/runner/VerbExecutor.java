@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -258,13 +259,19 @@ final class VerbExecutor {
         return seeking.contains(stepId);
     }
 
-    /** Gives the nodes that this starts. A remedy finds in force what it is there to end. */
+    /**
+     * Gives the nodes that this starts; faults that have waited go before another. A remedy finds
+     * in force what it is there to end.
+     */
     private List<SimNode> endWhatIsDue(TimelineStep next) {
         List<SimNode> down = world.clusters().nodes().stream()
                 .filter(node -> !node.isRunning())
                 .toList();
         if (!(next.verb() instanceof Remedy)) {
             disruptions.endDue(world.simulation().nowNanos());
+        }
+        if (next.verb().facts().fault() || FaultBudget.takesNodesInTurn(next.verb())) {
+            waiting.serveLine();
         }
         return down.stream().filter(SimNode::isRunning).toList();
     }
@@ -314,7 +321,8 @@ final class VerbExecutor {
         int healsBefore = heals.size();
         BooleanSupplier isHealed = isHealedFromNow(firing.step());
         Firing[] latest = {firing};
-        waiting.until(
+        waiting.inLine(
+                () -> List.of(firing.step().group(), firing.step().verb(), latest[0].sides()),
                 () -> {
                     Optional<Firing> now = later(latest[0]);
                     now.ifPresent(found -> latest[0] = found);

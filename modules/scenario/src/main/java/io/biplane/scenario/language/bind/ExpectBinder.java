@@ -21,7 +21,11 @@ import io.biplane.scenario.timeline.FaultBudget;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Binds what is expected. */
@@ -34,6 +38,12 @@ final class ExpectBinder {
     private final List<Variant> variants;
     private final Variant variant;
     private final StepTimes times;
+
+    /** Labels of variants that something is expected of. */
+    private final Set<String> meant = new TreeSet<>();
+
+    /** By {@code key=}, the first expectation of a value that a flag has taken away. */
+    private final Map<String, SourcePosition> passedOver = new TreeMap<>();
 
     /**
      * A binder.
@@ -90,6 +100,7 @@ final class ExpectBinder {
                 bindThreshold(scope, entry).ifPresent(thresholds::add);
             }
         }
+        noteValuesWithoutExpectations();
         return new Expectations(checks, sometimes, thresholds, FaultBudget.NONE, false);
     }
 
@@ -178,8 +189,26 @@ final class ExpectBinder {
                         == 1;
     }
 
+    /** Of a value that the file does not know nothing is expected, though it is of each other. */
+    private void noteValuesWithoutExpectations() {
+        passedOver.forEach((key, position) -> {
+            if (meant.stream().noneMatch(label -> label.contains(key))) {
+                known.context()
+                        .note(
+                                position,
+                                "nothing that is expected 'with " + key
+                                        + "…' is judged: none of it is for " + variant.label());
+            }
+        });
+    }
+
     private void checkVariant(String label, SourcePosition position) {
-        if (variants.stream().anyMatch(one -> one.has(label)) || isOfKeyWithOneValue(label)) {
+        if (variants.stream().anyMatch(one -> one.has(label))) {
+            meant.add(label);
+            return;
+        }
+        if (isOfKeyWithOneValue(label)) {
+            passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
             return;
         }
         List<String> labels = variants.stream()

@@ -69,12 +69,14 @@ record Known(
                 clusters.find(written, cluster -> cluster.mayHaveNode(written), position);
         found.filter(node -> !node.cluster().mayHaveNode(node.name())).ifPresent(node -> {
             int count = node.cluster().nodeCount().orElseThrow();
+            List<String> spare = clusters.spareMachines();
             report(
                     position,
                     "there is no node '" + written + "': cluster '"
                             + node.cluster().cluster() + "' has " + count + " nodes",
                     "nodes are " + clusters.fullName(node.cluster(), "n1") + " to "
-                            + clusters.fullName(node.cluster(), "n" + count));
+                            + clusters.fullName(node.cluster(), "n" + count)
+                            + (spare.isEmpty() ? "" : "; spare machines: " + abbreviated(spare)));
         });
         return found.map(Clusters.Found::fullName).orElse(written);
     }

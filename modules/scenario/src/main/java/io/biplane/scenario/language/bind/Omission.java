@@ -4,6 +4,7 @@ import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
@@ -52,6 +53,25 @@ final class Omission {
             }
         }
         return new Omission(timeline, kept);
+    }
+
+    /** Whoever mistakes one verb for another would run the control, and see it pass. */
+    static void checkVerbs(Fields file, List<TimelineStep> timeline, ReadContext context) {
+        List<String> has =
+                timeline.stream().map(step -> step.verb().name()).distinct().toList();
+        List<String> named = file.optional(ScenarioKeys.FAULTS).orElse(List.of()).stream()
+                .filter(verb -> !verb.equals("none"))
+                .toList();
+        if (named.isEmpty() || has.isEmpty() || named.stream().anyMatch(has::contains)) {
+            return;
+        }
+        String text = "the timeline has no " + String.join(" or ", named)
+                + ", so all its steps are left out; it has: " + String.join(", ", has);
+        if (file.value(ScenarioKeys.STRICT)) {
+            context.report(file.position(ScenarioKeys.FAULTS), Problem.Kind.MEANING, text);
+        } else {
+            context.note(file.position(ScenarioKeys.FAULTS), text);
+        }
     }
 
     /** Ids and groups of the steps that one waits for or heals. */

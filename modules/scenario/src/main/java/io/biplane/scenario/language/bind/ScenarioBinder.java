@@ -131,6 +131,7 @@ public final class ScenarioBinder {
         omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
         Omission omission = Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted);
         omission.check(expectations, identity.variant(), context);
+        Omission.checkVerbs(fields, written, context);
         Expectations judged = omission.expectations(expectations).under(budget);
         Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
         BudgetBinder.noteShortWindows(

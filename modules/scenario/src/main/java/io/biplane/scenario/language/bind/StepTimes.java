@@ -84,8 +84,9 @@ final class StepTimes {
             return meant.filter(step -> step.trigger() instanceof StepTrigger.At
                             && overAt(step) >= horizonNanos)
                     .findFirst()
-                    .map(step -> "'" + step.id()
-                            + "' lasts until the horizon; end it earlier with 'for'");
+                    .map(
+                            step -> "'" + step.id()
+                                    + "' lasts until the horizon; write 'during', or end it earlier with 'for'");
         }
         return meant.filter(step -> window instanceof Scope.Before
                         && step.trigger() instanceof StepTrigger.At at
@@ -100,7 +101,8 @@ final class StepTimes {
         if (over + within.limitNanos() < horizonNanos) {
             return;
         }
-        boolean lastsOn = over >= horizonNanos && first.forNanos().isEmpty();
+        boolean lastsOn =
+                over >= horizonNanos && first.forNanos().isEmpty() && firesAt(first) < horizonNanos;
         context.report(
                 position,
                 Problem.Kind.MEANING,
@@ -121,6 +123,17 @@ final class StepTimes {
         Course course = step.verb().facts().course();
         return course == Course.MOMENT
                 || course == Course.LEAVES && step.forNanos().isEmpty();
+    }
+
+    /** A step that this one waits for, and that nothing ends. */
+    Optional<TimelineStep> endlessBefore(TimelineStep step) {
+        return steps.stream()
+                .filter(other -> step.trigger() instanceof StepTrigger.After after
+                        && other.isCalled(after.stepId()))
+                .filter(other -> other.forNanos().isEmpty()
+                        && firesAt(other) < horizonNanos
+                        && overAt(other) >= horizonNanos)
+                .findFirst();
     }
 
     /** Earliest time of firing. */

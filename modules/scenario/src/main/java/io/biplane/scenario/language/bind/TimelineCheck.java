@@ -22,14 +22,18 @@ import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +59,17 @@ final class TimelineCheck {
 
     /** What is wrong whatever other steps and the cluster may be. */
     void checkEach() {
-        steps.forEach(this::checkHorizon);
+        // Of a repeated step only the firing that ends last: a horizon for that one has all.
+        steps.stream()
+                .filter(step -> times.firesAt(step) >= horizonNanos
+                        || step.trigger() instanceof StepTrigger.At && endOf(step) > horizonNanos)
+                .collect(Collectors.toMap(
+                        TimelineStep::group,
+                        step -> step,
+                        BinaryOperator.maxBy(Comparator.comparingLong(this::endOf)),
+                        LinkedHashMap::new))
+                .values()
+                .forEach(this::reportBeyondHorizon);
         steps.forEach(this::checkCycle);
         steps.forEach(this::checkSides);
         steps.forEach(this::checkHeal);
@@ -90,9 +104,13 @@ final class TimelineCheck {
         }
     }
 
-    private void checkHorizon(TimelineStep step) {
+    private long endOf(TimelineStep step) {
+        return times.firesAt(step) + step.forNanos().orElse(0);
+    }
+
+    private void reportBeyondHorizon(TimelineStep step) {
         long atNanos = times.firesAt(step);
-        long endNanos = atNanos + step.forNanos().orElse(0);
+        long endNanos = endOf(step);
         boolean isFixed = step.trigger() instanceof StepTrigger.At;
         if (atNanos >= horizonNanos) {
             report(
@@ -100,8 +118,11 @@ final class TimelineCheck {
                     "the step fires at " + DurationText.print(atNanos)
                             + (isFixed ? "" : " or later") + ", not before the horizon "
                             + DurationText.print(horizonNanos),
-                    "horizon: " + DurationText.print(endNanos + 20_000_000_000L));
-        } else if (isFixed && endNanos > horizonNanos) {
+                    times.endlessBefore(step)
+                            .map(endless -> "'" + endless.id()
+                                    + "' lasts until the horizon; give it a 'for'")
+                            .orElse("horizon: " + DurationText.print(endNanos + 20_000_000_000L)));
+        } else {
             report(
                     step.position(),
                     "the horizon " + DurationText.print(horizonNanos)

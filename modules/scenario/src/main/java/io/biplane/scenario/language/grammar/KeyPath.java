@@ -83,6 +83,10 @@ public record KeyPath(List<String> keys) {
                     ? section.keys().stream().map(one -> one.name()).toList()
                     : names(place);
             String where = i == 0 ? "" : " in " + String.join(".", keys.subList(0, i));
+            if (!known.contains(key) && quoted(i).isPresent()) {
+                return "a key with dots of its own stands in quotes: "
+                        + quoted(i).get() + ", for a shell within '…'";
+            }
             if (known.isEmpty()) {
                 return "there is nothing to set" + where;
             }
@@ -94,6 +98,20 @@ public record KeyPath(List<String> keys) {
             place = below(place, key.equals("*") ? known.get(0) : key);
         }
         return "there is nothing to set at " + String.join(".", keys);
+    }
+
+    /** The path with the keys from a place on as one, where keys have dots. */
+    private Optional<String> quoted(int from) {
+        boolean hasDots = from > 0
+                && List.of(
+                                ClusterKeys.SETTINGS.name(),
+                                ClusterKeys.REPLICAS.name(),
+                                ScenarioKeys.COMPARE.name())
+                        .contains(keys.get(from - 1));
+        return Optional.of(from)
+                .filter(first -> hasDots && first < keys.size() - 1)
+                .map(first -> String.join(".", keys.subList(0, first)) + ".\""
+                        + end(keys.size() - first) + '"');
     }
 
     /** Keys of a mapping, ids of a list's items. */

@@ -40,7 +40,7 @@ public final class VerbKeys {
     private static final Shape<List<Target>> NODES_SHAPE = NODE.shape();
 
     public static final SchemaKey<ClusterVersion> VERSION =
-            required("version", Names.VERSION, "Release of the new binary.");
+            required("version", new Drawable<>(Names.VERSION), "Release of the new binary.");
     public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
             "expect_error",
             Names.REFUSAL,
@@ -273,7 +273,8 @@ public final class VerbKeys {
 
     public static final SchemaKey<String> SETTING =
             required("setting", Names.SETTING, "Name of the cluster setting.");
-    public static final SchemaKey<String> VALUE = required("value", Names.TEXT, "Its new value.");
+    public static final SchemaKey<String> VALUE =
+            required("value", new Drawable<>(Names.TEXT), "Its new value.");
     public static final SchemaKey<String> SQL_CLUSTER = defaulted(
             "virtual_cluster",
             Names.VIRTUAL_CLUSTER,
