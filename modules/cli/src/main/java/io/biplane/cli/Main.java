@@ -12,6 +12,7 @@ import sun.misc.Signal;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -49,10 +50,27 @@ public final class Main {
         Runtime.getRuntime().addShutdownHook(hook);
         handleCtrlC(interruption, environment.err());
         int code = BiplaneCommand.execute(environment, arguments);
-        environment.out().flush();
+        if (environment.out().checkError() && isFile(FileDescriptor.out)) {
+            environment
+                    .err()
+                    .print(
+                            "biplane: cannot write to standard output; make room, or send it elsewhere\n");
+            code = code == ExitCode.OK.number() ? ExitCode.USAGE.number() : code;
+        }
         environment.err().flush();
         interruption.finish();
         System.exit(code);
+    }
+
+    /**
+     * A pipe has no position. That its reader has seen enough, as {@code head} has, is no error.
+     */
+    private static boolean isFile(FileDescriptor descriptor) {
+        try {
+            return new FileOutputStream(descriptor).getChannel().position() >= 0;
+        } catch (IOException pipe) {
+            return false;
+        }
     }
 
     static CliEnvironment environment(

@@ -109,6 +109,14 @@ class SwarmFiguresTest {
         assertThat(folder.resolve("store/latest/junit.xml"))
                 .content()
                 .contains("rows were # [statement=VALUES(7)]\"");
+        assertThat(folder.resolve("store/latest/summary.html"))
+                .content()
+                .contains(", with statement=VALUES(7)</td>");
+        assertThat(folder.resolve("store/latest/summary.json"))
+                .content()
+                .containsPattern("\"variants\" : \\[\\s*\"statement=VALUES\\(7\\)\"\\s*]")
+                .containsPattern(
+                        "(?s)\"to_look_at\".*\"longest_outage_nanos\" : \\d+,.*--seed 1 --swarm");
     }
 
     /** These seeds draw the first pause alone. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -777,6 +778,32 @@ class SwarmTest {
                 .content()
                 .contains("\"wall_ns\"", "\"runs\" : 1,", "\"attempts\" : [ \"coordinator\" ]");
         assertThat(run(session("a"), "--class-budget", "0")).isEqualTo(2);
+
+        // The second seed is over first, and broken in the same way.
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Semaphore later = new Semaphore(0);
+        Session overtaken = session("b").with((request, observer) -> {
+            long seed = request.header().first().seed();
+            if (seed == 1) {
+                later.acquireUninterruptibly();
+            }
+            RunResult result = real.run(request, observer);
+            later.release();
+            return result;
+        });
+        assertThat(run(overtaken, "--seeds", "1..9", "--jobs", "2", "--class-budget", "1"))
+                .isEqualTo(1);
+        assertThat(files("b").get("summary.json")).isEqualTo(files("a").get("summary.json"));
+        assertThat(files("b").get("results.jsonl")).isEqualTo(files("a").get("results.jsonl"));
+
+        // The order is that with which it was begun, whatever the corpus has learnt since.
+        Files.writeString(
+                folder.resolve("b/swarm-corpus.tsv"),
+                "2\tx\t" + folder.resolve("small.yaml") + "\n");
+        String ended = folder.resolve("b/latest").toString();
+        assertThat(run(session("b"), "--seeds", "1..9", "--class-budget", "1", "--resume", ended))
+                .isEqualTo(1);
+        assertThat(files("b").get("results.jsonl")).isEqualTo(files("a").get("results.jsonl"));
     }
 
     @Test

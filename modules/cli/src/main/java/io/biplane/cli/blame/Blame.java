@@ -85,7 +85,7 @@ record Blame(
                 100 * turn.before().probability(),
                 100 * turn.after().probability());
         String kept = keepsSteps
-                ? "; the steps were not drawn anew, as the run's file is gone or was changed, be it by flags such as --swarm: blame that file, with the run's seed and flags"
+                ? "; the steps were not drawn anew, as the run's file is gone or was changed"
                 : "";
         Share first = moments.get(0).failed();
         if (isBound() && first.low() < BOUND_TO_AT_LEAST) {

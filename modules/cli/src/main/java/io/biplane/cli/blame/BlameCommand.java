@@ -23,6 +23,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.model.Variant;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.ShellWord;
 
 import picocli.CommandLine.Command;
@@ -31,7 +32,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -121,8 +121,14 @@ public final class BlameCommand implements Callable<Integer> {
             Judge judge = new Judge(environment.engine().get(), failing.file().file(), buildId);
             Blaming.Found found = new Blaming(environment, judge)
                     .run(failing, failed -> named(failing, failed), variant, means);
-            Files.writeString(picture, draw(found.blame()), StandardCharsets.UTF_8);
-            print(found.blame(), picture);
+            Optional<Path> drawn = Optional.empty();
+            try {
+                WholeFile.write(picture, draw(found.blame()));
+                drawn = Optional.of(picture);
+            } finally {
+                // What was found is told on a full disk, too.
+                print(found.blame(), drawn);
+            }
             return (environment.interruption().isRequested()
                             ? ExitCode.INTERRUPTED
                             : found.isWhole() ? ExitCode.OK : ExitCode.INCONCLUSIVE)
@@ -130,7 +136,7 @@ public final class BlameCommand implements Callable<Integer> {
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write the picture", unwritable);
+            throw CommandFailure.unwritable("the picture", unwritable, "name another --out");
         }
     }
 
@@ -203,14 +209,15 @@ public final class BlameCommand implements Callable<Integer> {
                 blame.around().faults());
     }
 
-    private void print(Blame blame, Path picture) {
+    private void print(Blame blame, Optional<Path> picture) {
         if (format.isJson()) {
             environment.out().print(JsonText.of(blame::write));
             return;
         }
         Style style = consoleFlags.style(environment);
         blame.lines().forEach(line -> environment.out().print(style.plain(line) + "\n"));
-        environment.out().print("picture  " + picture + "\nevents   " + blame.replay() + "\n");
+        picture.ifPresent(path -> environment.out().print("picture  " + path + "\n"));
+        environment.out().print("events   " + blame.replay() + "\n");
         environment.out().flush();
     }
 }

@@ -67,7 +67,7 @@ final class Blaming {
         Scenario scenario = needed(baseline);
         Rewritten written = new Rewritten(
                 scenario,
-                failing.source(),
+                failing.source(environment),
                 baseline.scenario().variant().label(),
                 baseline.judged().fired());
         BooleanSupplier over = () -> environment.interruption().isRequested()

@@ -3,9 +3,10 @@ package io.biplane.cli.check;
 import io.biplane.checker.draw.AnomalyPicture;
 import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Verdict;
+import io.biplane.cli.flags.CommandFailure;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,11 @@ public final class Drawings {
     /** Into a file if the name ends in {@code .svg}, else into a folder, which is made. */
     public Drawings(Path target) {
         this.target = target;
+        if (!isFile() && Files.exists(target) && !Files.isDirectory(target)) {
+            throw CommandFailure.usage(
+                    "--draw " + target
+                            + ": it is there already, and neither a folder nor an .svg file; name one of these");
+        }
     }
 
     private boolean isFile() {
@@ -45,7 +51,7 @@ public final class Drawings {
             if (file.toAbsolutePath().getParent() != null) {
                 Files.createDirectories(file.toAbsolutePath().getParent());
             }
-            Files.writeString(file, AnomalyPicture.svg(anomaly), StandardCharsets.UTF_8);
+            WholeFile.write(file, AnomalyPicture.svg(anomaly));
             drawn.add(file.toString());
         }
         return drawn;

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -234,6 +235,13 @@ public final class BiplaneCommand implements Runnable {
 
     private static int onFailure(Throwable failure, CliEnvironment environment) {
         environment.out().flush();
+        if (failure instanceof InvalidPathException name
+                && !StandardCharsets.US_ASCII.newEncoder().canEncode(name.getInput())) {
+            return onFailure(
+                    CommandFailure.usage("Java has no name for the file " + name.getInput()
+                            + " in this locale; set LC_ALL=C.UTF-8"),
+                    environment);
+        }
         if (failure instanceof CommandFailure known) {
             environment.err().print("biplane: " + Visible.lines(known.getMessage()) + "\n");
             environment.err().flush();

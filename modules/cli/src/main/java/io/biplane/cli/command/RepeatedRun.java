@@ -13,9 +13,11 @@ import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +125,14 @@ final class RepeatedRun {
                     .engine()
                     .get()
                     .runAsFarAsItGoes(cut.apply(request), RunObserver.NONE);
+        } catch (RunCrashed crash) {
+            if (RunCrashed.origin(crash) instanceof UncheckedIOException unwritable) {
+                throw CommandFailure.unwritable(
+                        "the run's files into " + System.getProperty("java.io.tmpdir"),
+                        unwritable.getCause(),
+                        "set BIPLANE_JAVA_OPTS=-Djava.io.tmpdir=FOLDER");
+            }
+            throw crash;
         }
     }
 }

@@ -61,7 +61,7 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         List<ReportWriter> writers = writers();
         try {
             RunDirectory past = RunDirectory.read(folder);
@@ -80,6 +80,9 @@ final class ReportCommand implements Callable<Integer> {
             return ExitCode.of(result).number();
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
+        } catch (IOException unwritable) {
+            throw CommandFailure.unwritable(
+                    "the reports", unwritable, "copy the folder to another disk");
         }
     }
 

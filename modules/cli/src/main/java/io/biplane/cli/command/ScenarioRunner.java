@@ -106,8 +106,8 @@ final class ScenarioRunner {
             RunFolder folder = newFolder(file);
             return runIn(folder, header, file, replay.apply(header, folder));
         } catch (IOException unwritable) {
-            throw CommandFailure.of(
-                    "cannot write results to " + flags.store(environment), unwritable);
+            throw CommandFailure.unwritable(
+                    "results to " + flags.store(environment), unwritable, "name another --out");
         } catch (InvalidScenario drawn) {
             throw new IllegalStateException("the file was checked with this very seed", drawn);
         }
@@ -176,12 +176,19 @@ final class ScenarioRunner {
             throws IOException {
         long wallNanos = environment.nanos().getAsLong() - startedAt;
         environment.timings().enter(Timings.Phase.REPORTS);
-        writeReports(result, folder);
-        environment.timings().enter(Timings.Phase.REST);
-        folder.log(
-                environment.now().get(), result.verdict() + " in " + wallNanos / 1_000_000 + " ms");
-        folder.complete(environment.now().get());
-        print(result, folder, console, replay, wallNanos);
+        Optional<String> report = Optional.empty();
+        try {
+            writeReports(result, folder);
+            environment.timings().enter(Timings.Phase.REST);
+            folder.log(
+                    environment.now().get(),
+                    result.verdict() + " in " + wallNanos / 1_000_000 + " ms");
+            folder.complete(environment.now().get());
+            report = report(folder);
+        } finally {
+            // What was found is told on a full disk, too.
+            print(result, folder, report, console, replay, wallNanos);
+        }
     }
 
     private RunResult simulate(RunFolder folder, RunHeader header, RunObserver observer)
@@ -235,6 +242,7 @@ final class ScenarioRunner {
     private void print(
             RunResult result,
             RunFolder folder,
+            Optional<String> report,
             LiveConsole console,
             String replay,
             long wallNanos) {
@@ -246,7 +254,7 @@ final class ScenarioRunner {
         } else if (!flags.hasJsonRows()) {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
-            summary.end(result, report(folder), replay, wallNanos);
+            summary.end(result, report, replay, wallNanos);
             if (result.stops().contains(CheckResult.Kind.INVARIANT)) {
                 console.line("  explain biplane explain " + folder.path());
             }

@@ -14,6 +14,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -29,8 +30,6 @@ import io.biplane.testbed.runner.cone.SpaceTime;
 import io.biplane.testbed.runner.cone.Violations;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,16 +144,22 @@ public final class PicturedRun {
                 + follow.map(each -> "-" + each.toString().replaceAll("[^A-Za-z0-9.-]+", "-"))
                         .orElse("");
         Path page = folder.resolve(name + ".html");
-        Files.writeString(
-                page,
-                ConePage.of(
-                        scenario.heading().title(),
-                        picture,
-                        told.words().stream()
-                                .takeWhile(line -> !line.startsWith("slowest "))
-                                .toList()),
-                StandardCharsets.UTF_8);
-        return told.with(picture, page);
+        try {
+            WholeFile.write(
+                    page,
+                    ConePage.of(
+                            scenario.heading().title(),
+                            picture,
+                            told.words().stream()
+                                    .takeWhile(line -> !line.startsWith("slowest "))
+                                    .toList()));
+            return told.with(picture, Optional.of(page));
+        } catch (IOException unwritable) {
+            say(CommandFailure.unwritable(
+                            "the picture", unwritable, "copy the folder to another disk")
+                    .getMessage());
+            return told.with(picture, Optional.empty());
+        }
     }
 
     /**

@@ -39,8 +39,8 @@ public record Told(
                 page);
     }
 
-    Told with(SpaceTime drawn, Path written) {
-        return new Told(label, words, result, Optional.of(drawn), Optional.of(written));
+    Told with(SpaceTime drawn, Optional<Path> written) {
+        return new Told(label, words, result, Optional.of(drawn), written);
     }
 
     /**

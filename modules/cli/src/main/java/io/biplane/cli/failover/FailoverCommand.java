@@ -14,6 +14,7 @@ import io.biplane.kv.api.LeaseKind;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,8 +151,10 @@ public final class FailoverCommand implements Callable<Integer> {
         environment.out().flush();
         List<Cell> cells =
                 tables.stream().flatMap(table -> table.cells().stream()).toList();
-        csv.ifPresent(file -> write(file, FailoverFiles.csv(cells)));
-        out.ifPresent(file -> write(file, FailoverFiles.page(text, cells)));
+        if (!cells.isEmpty()) {
+            csv.ifPresent(file -> write(file, FailoverFiles.csv(cells)));
+            out.ifPresent(file -> write(file, FailoverFiles.page(text, cells)));
+        }
         if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED.number();
         }
@@ -265,11 +267,20 @@ public final class FailoverCommand implements Callable<Integer> {
         return file.toAbsolutePath().normalize();
     }
 
-    private static void write(Path file, String text) {
+    /** A part of the table takes no earlier one's place. */
+    private void write(Path named, String text) {
+        Path file = named;
+        if (environment.interruption().isRequested() && Files.isRegularFile(named)) {
+            file = named.resolveSibling("partial-" + named.getFileName());
+            environment
+                    .err()
+                    .print("biplane: " + named + " stays as it was; what was measured is in " + file
+                            + "\n");
+        }
         try {
-            Files.writeString(file, text, StandardCharsets.UTF_8);
+            WholeFile.write(file, text);
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write " + file, unwritable);
+            throw CommandFailure.unwritable("the table", unwritable, "name another file");
         }
     }
 }

@@ -38,6 +38,16 @@ public final class CommandFailure extends RuntimeException {
         return usage(what + ": " + failure.getMessage() + reason);
     }
 
+    /**
+     * Of a file that could not be written.
+     *
+     * @param remedy what to do besides making room, such as {@code name another --out}
+     */
+    public static CommandFailure unwritable(String what, IOException failure, String remedy) {
+        return usage(
+                of("cannot write " + what, failure).getMessage() + "; make room, or " + remedy);
+    }
+
     public ExitCode code() {
         return code;
     }

@@ -11,6 +11,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.own.OwnClass;
 
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -102,6 +103,15 @@ public final class ScenarioFlags {
                             + " the first all, each later one a part anew. So biplane swarm comes"
                             + " back to what led to something new.")
     private List<Long> drawsOf = new ArrayList<>();
+
+    /**
+     * Those that {@link #arguments} has given.
+     *
+     * @throws CommandLine.ParameterException for any other
+     */
+    public static ScenarioFlags of(List<String> arguments) {
+        return CommandLine.populateCommand(new ScenarioFlags(), arguments.toArray(String[]::new));
+    }
 
     /** Whether one seed was named by its flag. */
     public boolean hasSeed() {

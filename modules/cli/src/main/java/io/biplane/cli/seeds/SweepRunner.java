@@ -21,8 +21,6 @@ import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Sweep;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -93,12 +91,18 @@ public final class SweepRunner {
                 console.started(headers.with(seeds.seeds().get(0)), seeds.text());
             }
             Sweep sweep = sweeper.run(seeds, headers, new Watch(console, startedAt));
-            SweepFiles.writeSource(file.text(), sweep.header(), folder.path());
-            write(sweep, folder);
-            print(sweep, folder, console, environment.nanos().getAsLong() - startedAt);
+            Optional<Path> report = Optional.empty();
+            try {
+                write(sweep, file, folder);
+                report = Optional.of(folder.told(SweepFiles.PAGE, isAlone));
+            } finally {
+                // What was found is told on a full disk, too.
+                print(sweep, report, console, environment.nanos().getAsLong() - startedAt);
+            }
             return sweep.isPartial() ? ExitCode.INTERRUPTED : exitCode(sweep);
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write results", unwritable);
+            throw CommandFailure.unwritable(
+                    "results to " + flags.store(environment), unwritable, "name another --out");
         }
     }
 
@@ -141,8 +145,9 @@ public final class SweepRunner {
         }
     }
 
-    private void write(Sweep sweep, RunFolder folder) throws IOException {
+    private void write(Sweep sweep, ScenarioFile file, RunFolder folder) throws IOException {
         SweepFiles.write(sweep, folder.path());
+        SweepFiles.writeSource(file.text(), sweep.header(), folder.path());
         folder.log(
                 environment.now().get(),
                 sweep.runs().size() + " of " + sweep.seedCount() + " seeds (" + sweep.seeds()
@@ -151,15 +156,12 @@ public final class SweepRunner {
         folder.complete(environment.now().get());
     }
 
-    private void print(Sweep sweep, RunFolder folder, SweepConsole console, long wallNanos)
-            throws IOException {
+    private void print(Sweep sweep, Optional<Path> report, SweepConsole console, long wallNanos) {
         if (flags.isJson()) {
-            Path summary = folder.path().resolve(SweepFiles.SUMMARY);
-            environment.out().print(Files.readString(summary, StandardCharsets.UTF_8));
+            environment.out().print(SweepFiles.summary(sweep));
         } else {
             console.summary(sweep, flags.isFull());
-            Path report = folder.told(SweepFiles.PAGE, isAlone);
-            console.end(sweep, Optional.of(report.toString()), wallNanos);
+            console.end(sweep, report.map(Path::toString), wallNanos);
         }
         if (isAnnotating) {
             annotations.add(sweep);

@@ -1,8 +1,11 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,19 +29,36 @@ record Result(Path path) {
                     + "; name another file with --out");
         }
         boolean isOwn = Files.notExists(path)
-                || Files.isWritable(path)
-                        && Files.readString(path, StandardCharsets.UTF_8).startsWith(HEAD);
+                || Files.isRegularFile(path) && Files.isWritable(path) && isResult(path);
         if (!isOwn) {
             throw CommandFailure.usage(path + " is there already, and no result of this command;"
                     + " name another file with --out");
         }
     }
 
-    /** Writes a scenario below lines of comment. */
-    void write(String title, List<String> lines, String scenario) throws IOException {
+    /** An empty file holds nothing that could be lost. */
+    private static boolean isResult(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            String head = new String(in.readNBytes(HEAD.length()), StandardCharsets.UTF_8);
+            return head.isEmpty() || head.equals(HEAD);
+        }
+    }
+
+    /**
+     * Writes a scenario below lines of comment.
+     *
+     * @param otherwise is given the text if it cannot be written: it has taken long to find
+     */
+    void write(String title, List<String> lines, String scenario, PrintStream otherwise)
+            throws IOException {
         StringBuilder text = new StringBuilder(comment(HEAD + title));
         lines.forEach(line -> text.append(comment("# " + line)));
-        Files.writeString(path, text.append(scenario), StandardCharsets.UTF_8);
+        try {
+            WholeFile.write(path, text.append(scenario));
+        } catch (IOException unwritable) {
+            otherwise.print(text);
+            throw unwritable;
+        }
     }
 
     /** Rows and messages may have line breaks, and characters that YAML allows nowhere. */

@@ -93,7 +93,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write the result", unwritable);
+            throw CommandFailure.unwritable("the result", unwritable, "name another --out");
         }
     }
 }

@@ -297,17 +297,18 @@ final class Shrinker {
         long nodeCount = nodeCount(scenario());
         long operationCount = Size.of(scenario()).operations();
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
-        List<List<String>> removable = Cuts.details(whole).stream()
-                .filter(path -> !needed.contains(path))
-                .filter(path -> !isPremise(path))
-                // What is usual may be harsher, and break a bound by itself.
-                .filter(path -> !baseline.isOfBound() || Cuts.isBystander(path))
-                // The usual number may be larger, and so may a load without its end.
-                .filter(path -> judge.read(text(Overlay.without(whole, path)))
-                        .filter(less -> nodeCount(less) <= nodeCount)
-                        .filter(less -> Size.of(less).operations() <= operationCount)
-                        .isPresent())
-                .toList();
+        List<List<String>> removable = (baseline.isOfBound()
+                        ? Cuts.detailsOfBound(whole)
+                        : Cuts.details(whole))
+                .stream()
+                        .filter(path -> !needed.contains(path))
+                        .filter(path -> !isPremise(path))
+                        // The usual number may be larger, and so may a load without its end.
+                        .filter(path -> judge.read(text(Overlay.without(whole, path)))
+                                .filter(less -> nodeCount(less) <= nodeCount)
+                                .filter(less -> Size.of(less).operations() <= operationCount)
+                                .isPresent())
+                        .toList();
         leaveOut(removable, kept -> {
             Tree rest = whole;
             for (List<String> path : removable) {

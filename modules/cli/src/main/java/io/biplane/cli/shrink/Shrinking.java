@@ -94,12 +94,12 @@ final class Shrinking {
         String replay = "biplane replay " + ShellWord.of(result.path()) + " --seed "
                 + baseline.scenario().seed();
         // Written first: whatever happens from here on, the file is there.
-        result.write(title, List.of("replay: " + replay, ""), text);
+        result.write(title, List.of("replay: " + replay, ""), text, environment.out());
         List<String> told =
                 isInterrupted ? List.of("interrupted before it was told") : smallest.story();
         List<String> head = new ArrayList<>(List.of("replay: " + replay, ""));
         head.addAll(told);
-        result.write(title, head, text);
+        result.write(title, head, text, environment.out());
         writeOthers(trials.others());
         environment.out().print(title + "\n");
         told.forEach(line -> environment.out().print("  " + line + "\n"));
@@ -120,7 +120,8 @@ final class Shrinking {
             beside.write(
                     other.getKey() + ", met on the way",
                     List.of("shrink: biplane shrink " + beside.path(), ""),
-                    other.getValue());
+                    other.getValue(),
+                    environment.out());
             say("met on the way, and set aside in " + beside.path() + ": " + other.getKey());
         }
     }

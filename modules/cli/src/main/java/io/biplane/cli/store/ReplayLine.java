@@ -92,6 +92,15 @@ public record ReplayLine(
         return flags.isBlank() ? List.of() : List.of(flags.strip());
     }
 
+    /** The same as a process takes them: flags and values apart, without quotes. */
+    public List<String> arguments() {
+        return overrides().stream()
+                .flatMap(flags ->
+                        Pattern.compile(ShellWord.PATTERN).matcher(flags).results())
+                .map(word -> ShellWord.read(word.group()))
+                .toList();
+    }
+
     /** Writes it into a run's folder. */
     public void write(RunFolder folder) throws IOException {
         String until = isInterrupted()

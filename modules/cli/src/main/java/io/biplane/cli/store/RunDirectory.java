@@ -117,6 +117,10 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
                     + " is no run's folder: it holds statistics over seeds; replay one of them"
                     + " by the scenario's file and --seed";
         }
+        Path last = folder.resolve("latest");
+        if (Files.exists(last.resolve(SCENARIO))) {
+            return folder + " is no run's folder, but holds such: name " + last;
+        }
         return Files.exists(folder.resolve(SCENARIO))
                 ? "the run of " + folder + " crashed and has no results; 'biplane explain " + folder
                         + "' says what went before"

@@ -4,27 +4,112 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
-/** How many runs of a swarm may be broken in the same way before it ends. Thread-safe. */
+/**
+ * How many runs of a swarm may be broken in the same way before it ends. Runs are counted in the
+ * order in which they are given out, whichever is over first, and are told when they have been
+ * counted: so the swarm ends with the same run on any number of machines. Thread-safe.
+ */
 final class ClassBudget {
+    /** No limit; runs are told as they come. */
+    static final int NONE = Integer.MAX_VALUE;
+
     private final int runsMax;
+
+    /** Each run's place in that order. */
+    private final ToIntFunction<SwarmRun> placeOf;
+
     private final Map<FailureClass, Integer> counts = new TreeMap<>();
+
+    /** Runs that are over while an earlier one is not, by place. */
+    private final NavigableMap<Integer, SwarmRun> early = new TreeMap<>();
+
+    /** What tells of a run, by its place. */
+    private final NavigableMap<Integer, Runnable> untold = new TreeMap<>();
+
+    private int counted;
 
     /** The class that has used it up; read between the events of every run. */
     private volatile Optional<FailureClass> spentBy = Optional.empty();
 
-    ClassBudget(int runsMax) {
+    /** @param first numbers of the runs that are given out before the others */
+    ClassBudget(int runsMax, Orders orders, Set<Integer> first) {
         this.runsMax = runsMax;
+        Map<String, Integer> numbers = orders.numbers();
+        NavigableSet<Integer> ahead = new TreeSet<>(first);
+        this.placeOf = run -> {
+            int number = numbers.get(Orders.name(run.file(), run.seed()));
+            return ahead.contains(number)
+                    ? ahead.headSet(number).size()
+                    : number + ahead.tailSet(number).size();
+        };
     }
 
     /** A run is over. */
     synchronized void ended(SwarmRun run) {
-        if (run.verdict() == SwarmRun.Verdict.BROKEN && spentBy.isEmpty()) {
-            spentBy = run.failure()
-                    .filter(failure -> counts.merge(failure, 1, Integer::sum) >= runsMax);
+        early.put(placeOf.applyAsInt(run), run);
+        while (spentBy.isEmpty() && early.containsKey(counted)) {
+            count(counted);
         }
+    }
+
+    private void count(int place) {
+        SwarmRun next = early.remove(place);
+        counted = place + 1;
+        spentBy = next.failure()
+                .filter(failure -> next.verdict() == SwarmRun.Verdict.BROKEN)
+                .filter(failure -> counts.merge(failure, 1, Integer::sum) >= runsMax);
+    }
+
+    /**
+     * Has runs that have {@link #ended} told once they are counted, and none behind the one that
+     * uses the budget up. Whoever gives it a run may have to tell some that have waited for that
+     * one.
+     */
+    Consumer<SwarmRun> inTurn(Consumer<SwarmRun> tell) {
+        if (runsMax == NONE) {
+            return tell;
+        }
+        return run -> {
+            synchronized (this) {
+                untold.put(placeOf.applyAsInt(run), () -> tell.accept(run));
+            }
+            tellCounted();
+        };
+    }
+
+    /** The same of runs that are not safe yet: {@code save} has them before they wait. */
+    Consumer<SwarmRun> inTurn(Consumer<SwarmRun> save, Consumer<SwarmRun> tell) {
+        return runsMax == NONE ? tell : save.andThen(inTurn(tell));
+    }
+
+    /** All is over: runs that wait for one which something else has cut off count after all. */
+    void tellRest() {
+        synchronized (this) {
+            while (spentBy.isEmpty() && !early.isEmpty()) {
+                count(early.firstKey());
+            }
+        }
+        tellCounted();
+    }
+
+    private void tellCounted() {
+        for (Optional<Runnable> telling = next(); telling.isPresent(); telling = next()) {
+            telling.get().run();
+        }
+    }
+
+    private synchronized Optional<Runnable> next() {
+        return Optional.ofNullable(untold.headMap(counted, false).pollFirstEntry())
+                .map(Map.Entry::getValue);
     }
 
     Optional<FailureClass> spentBy() {

@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The runs of a swarm that are over, in full, one a line behind the swarm's id. Whatever ends the
@@ -24,14 +28,27 @@ import java.util.function.Consumer;
 record Journal(Path path) {
     private static final String NAME = "journal.jsonl";
 
+    /** Behind the id: a run's number, and the seeds that draw it. */
+    private static final Pattern FIRST = Pattern.compile(" (\\d+)((?:,\\d+)*)");
+
     /** The one of a folder. */
     static Journal in(Path folder) {
         return new Journal(folder.resolve(NAME));
     }
 
-    /** Begins it, with what an earlier process has made. */
-    void begin(String id, List<SwarmRun> known) throws IOException {
-        StringBuilder text = new StringBuilder(id).append('\n');
+    /**
+     * Begins it, with what an earlier process has made.
+     *
+     * @param first by number, the draws of the runs that go first: the corpus may be another when
+     *     the swarm goes on
+     */
+    void begin(String id, Map<Integer, List<Long>> first, List<SwarmRun> known) throws IOException {
+        StringBuilder text = new StringBuilder(id);
+        first.forEach((number, draws) -> {
+            text.append(' ').append(number);
+            draws.forEach(seed -> text.append(',').append(seed));
+        });
+        text.append('\n');
         known.forEach(run -> text.append(Json.write(run)).append('\n'));
         WholeFile.write(path, text);
     }
@@ -76,7 +93,7 @@ record Journal(Path path) {
                             + " A store's 'current' follows every command; its swarms lie in its folder 'swarm'");
         }
         List<String> lines = Json.wholeLines(path);
-        if (lines.isEmpty() || !lines.get(0).equals(id)) {
+        if (lines.isEmpty() || !lines.get(0).split(" ")[0].equals(id)) {
             throw CommandFailure.usage("--resume: " + path.getParent()
                     + " is a swarm of other files, flags, seeds or another build; start a new one"
                     + " without --resume");
@@ -92,6 +109,21 @@ record Journal(Path path) {
                     .ifPresent(run -> runs.put(Orders.name(run.file(), run.seed()), run));
         }
         return List.copyOf(runs.values());
+    }
+
+    /** What it was begun with, once it has been {@link #read}. */
+    Map<Integer, List<Long>> first() throws IOException {
+        Map<Integer, List<Long>> first = new TreeMap<>();
+        Matcher run = FIRST.matcher(Json.wholeLines(path).get(0));
+        while (run.find()) {
+            first.put(
+                    Integer.valueOf(run.group(1)),
+                    Stream.of(run.group(2).split(","))
+                            .skip(1)
+                            .map(Long::valueOf)
+                            .toList());
+        }
+        return first;
     }
 
     /**

@@ -11,10 +11,6 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,13 +24,6 @@ final class OrderedRuns implements Simulator {
 
     OrderedRuns(CliEnvironment environment) {
         this.environment = environment;
-    }
-
-    /** Flags that came with an order. */
-    @Command
-    private static final class OrderedFlags {
-        @Mixin
-        private ScenarioFlags flags;
     }
 
     @Override
@@ -70,10 +59,8 @@ final class OrderedRuns implements Simulator {
         String key = order.id() + " " + index;
         ScenarioFile known = files.get(key);
         if (known == null) {
-            OrderedFlags ordered = new OrderedFlags();
-            new CommandLine(ordered).parseArgs(order.flags().toArray(String[]::new));
             ToWorker.File file = order.files().get(index);
-            known = ordered.flags.parse(file.path(), file.text(), environment);
+            known = ScenarioFlags.of(order.flags()).parse(file.path(), file.text(), environment);
             files.put(key, known);
         }
         return known;

@@ -197,7 +197,7 @@ final class SwarmFlags {
 
     /** Runs that may be broken in one way; without a budget all. */
     int classBudget() {
-        int runs = classBudget.orElse(Integer.MAX_VALUE);
+        int runs = classBudget.orElse(ClassBudget.NONE);
         if (runs < 1) {
             throw CommandFailure.usage("--class-budget has to be 1 or more, is " + runs);
         }

@@ -99,7 +99,7 @@ final class SwarmRunner {
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
-            journal.begin(plan.order().id(), plan.known());
+            journal.begin(plan.order().id(), plan.first(), plan.known());
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
@@ -109,7 +109,6 @@ final class SwarmRunner {
             Cost cost = new Cost();
             Watch watch =
                     new Watch(confirming(none, plan, folder, until), journal, console, startedAt);
-            watch.resume(plan);
             Leases leases =
                     makeRuns(plan, folder, threads, until - flags.reservedNanos(), cost, watch);
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
@@ -209,17 +208,15 @@ final class SwarmRunner {
         ToWorker.Order order = orders.order(
                 buildId(), changes.arguments(), flags.seedBudgetNanos(), flags.explores());
         Map<String, Integer> numbers = orders.numbers();
-        List<SwarmRun> known = List.of();
-        Optional<Path> earlier = flags.resume();
-        if (earlier.isPresent()) {
-            known =
-                    Journal.in(earlier.get())
-                            .read(order.id(), numbers.keySet(), this::tell)
-                            .stream()
-                            .filter(orders::isWhole)
-                            .toList();
+        if (flags.resume().isPresent()) {
+            Path earlier = flags.resume().get();
+            Journal journal = Journal.in(earlier);
+            List<SwarmRun> known = journal.read(order.id(), numbers.keySet(), this::tell).stream()
+                    .filter(orders::isWhole)
+                    .toList();
             // A link such as store/current is about to point elsewhere.
-            earlier = Optional.of(earlier.get().toRealPath());
+            return new Plan(
+                    orders, order, journal.first(), known, Optional.of(earlier.toRealPath()));
         }
         Map<Integer, List<Long>> first = new TreeMap<>();
         Set<String> otherBuilds = new TreeSet<>();
@@ -236,7 +233,7 @@ final class SwarmRunner {
                             + String.join(", ", otherBuilds)
                             + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
         }
-        return new Plan(orders, order, first, known, earlier);
+        return new Plan(orders, order, first, List.of(), Optional.empty());
     }
 
     /** Here, and wherever workers are; the result says who had which. */
@@ -250,7 +247,8 @@ final class SwarmRunner {
             leases.open(orders.count());
         }
         Map<String, Integer> numbers = orders.numbers();
-        ClassBudget classBudget = new ClassBudget(flags.classBudget());
+        ClassBudget classBudget =
+                new ClassBudget(flags.classBudget(), orders, plan.first().keySet());
         Consumer<SwarmRun> count = classBudget::ended;
         Consumer<SwarmRun> learn = run -> {
             if (flags.explores()) {
@@ -258,9 +256,11 @@ final class SwarmRunner {
             }
         };
         Consumer<SwarmRun> note = count.andThen(learn);
+        Consumer<SwarmRun> resume =
+                classBudget.inTurn(run -> watch.resume(run, plan.earlier().orElseThrow()));
         for (SwarmRun run : plan.known()) {
             leases.end(numbers.get(Orders.name(run.file(), run.seed())));
-            note.accept(run);
+            note.andThen(resume).accept(run);
         }
 
         AtomicBoolean isBroken = new AtomicBoolean();
@@ -272,31 +272,43 @@ final class SwarmRunner {
                 || isLate.getAsBoolean();
         IntFunction<Workers.Job> jobs = number ->
                 job(orders.file(number), orders.seed(number), generations.drawsOf(number));
-        IntFunction<ToWorker.Job> leased = number -> {
-            // Its worker would end over it, and so would each that came next.
-            Workers.impossible(jobs.apply(number)).ifPresent(watch::cannotGoOn);
-            return orders.job(number, generations.drawsOf(number));
-        };
-        SwarmCoordinator.Work work =
-                new SwarmCoordinator.Work(buildId(), plan.order(), leased, leases);
+        SwarmCoordinator.Work work = new SwarmCoordinator.Work(
+                buildId(),
+                plan.order(),
+                number -> leased(orders, number, jobs.apply(number), watch),
+                leases);
         // First: it waits for the thread that warms up, beside which logging cannot be set up.
         ScenarioEngine engine = cost.of(environment.engine().get());
         try (Visitors visitors = new Visitors(
                 environment.err(),
                 count.andThen(watch::received),
-                learn.andThen(watch::settle),
+                learn.andThen(classBudget.inTurn(watch::settle)),
                 isBroken)) {
             flags.bind().ifPresent(bind -> visitors.invite(bind, work));
             // Not sooner: the link may name what is resumed, or a swarm that has the port.
             folder.makeCurrent();
             new Workers(engine, isOver, environment.nanos(), flags.seedBudgetNanos(), isLate)
-                    .run(jobs, leases, threads, note.andThen(watch::ended));
+                    .run(
+                            jobs,
+                            leases,
+                            threads,
+                            note.andThen(classBudget.inTurn(watch::received, watch::ended)));
             leases.awaitAll(isOver);
         } catch (Workers.ImpossibleDraw drawn) {
             watch.cannotGoOn(drawn);
         }
-        classBudget.spentBy().filter(failure -> !leases.isComplete()).ifPresent(this::tellSpent);
+        classBudget.tellRest();
+        classBudget
+                .spentBy()
+                .filter(failure -> watch.runs.size() < orders.count())
+                .ifPresent(this::tellSpent);
         return leases;
+    }
+
+    private static ToWorker.Job leased(Orders orders, int number, Workers.Job job, Watch watch) {
+        // Its worker would end over it, and so would each that came next.
+        Workers.impossible(job).ifPresent(watch::cannotGoOn);
+        return orders.job(number, job.drawsOf());
     }
 
     private void tellSpent(FailureClass failure) {
@@ -411,13 +423,14 @@ final class SwarmRunner {
             this.startedAtNanos = startedAtNanos;
         }
 
-        /** Takes the runs of an earlier process, which the journal has already. */
-        void resume(Plan plan) throws IOException {
-            for (SwarmRun run : plan.known()) {
+        /** Takes a run of an earlier process, which the journal has already. */
+        void resume(SwarmRun run, Path earlier) {
+            try {
                 boolean isPutOff = Confirming.isOwed(run) && isOver();
-                SwarmRun now =
-                        isPutOff ? run : confirming.of(run, plan.earlier().orElseThrow());
+                SwarmRun now = isPutOff ? run : confirming.of(run, earlier);
                 keep(now, now.confirmation() != run.confirmation());
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
             }
         }
 
@@ -437,7 +450,7 @@ final class SwarmRunner {
             keep(confirming.of(run), true);
         }
 
-        /** A worker's, which may have to wait behind the confirmations of others. */
+        /** One that may have to wait behind others, or their confirmations. */
         void received(SwarmRun run) {
             try {
                 journal.add(Confirming.putOff(run));

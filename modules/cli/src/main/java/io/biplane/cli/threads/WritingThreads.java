@@ -6,6 +6,7 @@ import io.biplane.testbed.runner.api.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -31,9 +32,23 @@ public final class WritingThreads {
                 tasks.add(task);
                 threads.executor().execute(task);
             }
-            for (FutureTask<Void> task : tasks) {
-                await(task);
+            awaitAll(tasks.iterator());
+        }
+    }
+
+    /** Also behind a failure: what fits on the disk is written whole. */
+    private static void awaitAll(Iterator<FutureTask<Void>> tasks) throws IOException {
+        try {
+            while (tasks.hasNext()) {
+                await(tasks.next());
             }
+        } catch (IOException first) {
+            try {
+                awaitAll(tasks);
+            } catch (IOException later) {
+                first.addSuppressed(later);
+            }
+            throw first;
         }
     }
 

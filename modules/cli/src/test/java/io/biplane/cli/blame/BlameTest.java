@@ -139,6 +139,16 @@ class BlameTest {
         Path file = file();
         Path store = folder.resolve("store");
         Session run = new Session().with("BIPLANE_OUT", store.toString());
+        assertThat(run.run(
+                        "run",
+                        file.toString(),
+                        "--seed",
+                        "10",
+                        "--set",
+                        "scenario=it's still",
+                        "-q"))
+                .isEqualTo(1);
+        assertThat(fromTheBeginning(store)).as("with its flags").matches("[0-3] of 4");
         assertThat(run.run("run", file.toString(), "--seed", "10", "-q")).isEqualTo(1);
         assertThat(fromTheBeginning(store)).matches("[0-3] of 4");
         Files.writeString(file, STILL.replace("rate: 10", "rate: 11"));

@@ -106,6 +106,26 @@ class GreenForNothingTest {
     }
 
     @Test
+    void a_verb_that_the_timeline_lacks_makes_no_strict_run_its_control() throws Exception {
+        write("a.yaml", LOAD + "timeline: [{ at: 100ms, pause: n1, for: 100ms }]\n");
+
+        assertThat(run("run ./a.yaml --faults kill --strict")).isEqualTo(4);
+
+        assertThat(session.err()).contains("the timeline has no kill");
+    }
+
+    @Test
+    void a_report_tells_what_buggify_has_done() throws Exception {
+        write("a.yaml", LOAD + "buggify: all\n");
+
+        run("run ./a.yaml");
+
+        assertThat(folder.resolve("store/latest/report.html"))
+                .content()
+                .containsPattern("legal but rare: [a-z._]+ [1-9]");
+    }
+
+    @Test
     void clients_for_each_node_go_by_the_cluster_of_their_load() throws Exception {
         write("a.yaml", """
                 scenario: two sizes

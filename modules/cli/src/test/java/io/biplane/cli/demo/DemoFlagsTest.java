@@ -237,4 +237,35 @@ class DemoFlagsTest {
         assertThat(code).as(session.err()).isEqualTo(1);
         assertThat(session.out()).isNotBlank().doesNotContain("behind");
     }
+
+    @Test
+    void when_aFileIsInTheWay_then_itStaysAsItWas() throws IOException {
+        String mine = Files.writeString(folder.resolve("mine.yaml"), "scenario: mine\n")
+                .toString();
+        String nowhere = folder.resolve("no/such").toString();
+        for (String flag : new String[] {"--record", "--listening-url-file"}) {
+            assertRefused(
+                    "would replace something else",
+                    "demo",
+                    "--insecure",
+                    flag,
+                    mine,
+                    "-e",
+                    "SELECT 1");
+            assertRefused(
+                    flag + ": cannot write " + nowhere,
+                    "demo",
+                    "--insecure",
+                    flag,
+                    nowhere,
+                    "-e",
+                    "SELECT 1");
+        }
+        Session session = new Session();
+
+        session.run("demo", "--insecure", "--nodes", "1", "-e", "\\record " + mine);
+
+        assertThat(session.err()).contains("it is there already, and no recording");
+        assertThat(Path.of(mine)).hasContent("scenario: mine");
+    }
 }

@@ -18,8 +18,10 @@ import io.biplane.testbed.live.Terminal;
 import io.biplane.testbed.observe.TraceReading;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -34,8 +36,19 @@ public final class DemoEngine implements LiveEngine {
     /** How often a slow replay looks whether the user wants to end. */
     private static final long LOOK_NANOS = 50_000_000;
 
+    private static final String URL_SCHEME = "postgres";
+
     @Override
     public boolean demo(DemoRequest request, Terminal terminal) {
+        request.recording()
+                .ifPresent(file -> check("--record", file, RecordedSession.mayReplace(file)));
+        request.access()
+                .files()
+                .url()
+                .ifPresent(file -> check(
+                        "--listening-url-file",
+                        file,
+                        mayTakeUrl(file) && !request.recording().equals(Optional.of(file))));
         DemoScenario scenario =
                 DemoScenario.of(request.cluster(), request.access().password().isPresent());
         SessionPlan plan = new SessionPlan(
@@ -64,6 +77,32 @@ public final class DemoEngine implements LiveEngine {
                     terminal);
         } catch (IOException failure) {
             throw new CannotServe(failure.getMessage());
+        }
+    }
+
+    /** Before anything is begun or replaced. */
+    private static void check(String flag, Path file, boolean mayBeReplaced) {
+        Path folder = file.toAbsolutePath().getParent();
+        if (!mayBeReplaced) {
+            throw new CannotServe(flag + " " + file
+                    + " would replace something else; name a new file, or leave the flag out");
+        }
+        if (!Files.isDirectory(folder) || !Files.isWritable(Files.exists(file) ? file : folder)) {
+            throw new CannotServe(flag + ": cannot write " + file
+                    + "; name a file in a folder that is there, and yours");
+        }
+    }
+
+    /** A pipe does, and what an earlier demo has left. */
+    private static boolean mayTakeUrl(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return !Files.isDirectory(file);
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return URL_SCHEME.startsWith(
+                    new String(in.readNBytes(URL_SCHEME.length()), StandardCharsets.US_ASCII));
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 

@@ -48,6 +48,13 @@ public record RecordedSession(SessionPlan plan, List<RecordedInput> inputs, List
         }
     }
 
+    /** Whether a recording may be made there: nothing but another would be lost. */
+    public static boolean mayReplace(Path file) {
+        return !Files.exists(file)
+                || Files.isRegularFile(file) && file.toFile().length() == 0
+                || isAt(file);
+    }
+
     /**
      * Reads a recording, also one whose writer was killed: then up to the last mark that is whole.
      *

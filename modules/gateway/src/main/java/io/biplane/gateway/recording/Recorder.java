@@ -60,7 +60,11 @@ public final class Recorder implements AutoCloseable {
 
     /** Has the whole session kept in another file from now on; the one before stays as it is. */
     public void goOnAt(Path path) {
-        orderNow(new GoOnAt(path.toAbsolutePath()));
+        if (thread.isAlive()) {
+            orderNow(new GoOnAt(path.toAbsolutePath()));
+        } else {
+            trouble.accept("nothing is copied to " + path + ": the session is no longer recorded");
+        }
     }
 
     /** Keeps an input; any thread, at once. */
@@ -116,6 +120,9 @@ public final class Recorder implements AutoCloseable {
         try {
             if (Files.exists(other) && Files.isSameFile(path, other)) {
                 return false;
+            }
+            if (!RecordedSession.mayReplace(other)) {
+                throw new IOException("it is there already, and no recording");
             }
             byte[] all = Files.readAllBytes(path);
             files.delete(other);

@@ -3,6 +3,7 @@ package io.biplane.report.export;
 import io.biplane.checker.history.Visible;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -13,8 +14,6 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +40,7 @@ public final class CsvReport implements ReportWriter {
             long seed = result.header().first().seed();
             new Rows(text, scenario, seed, variant.variant().label()).write(variant);
         }
-        Files.writeString(folder.resolve("results.csv"), text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve("results.csv"), text);
     }
 
     /** Lines of one variant. */

@@ -2,6 +2,7 @@ package io.biplane.report.export;
 
 import io.biplane.report.export.MetricFamily.Type;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
@@ -12,8 +13,6 @@ import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class MetricsReport implements ReportWriter {
         StringBuilder text = new StringBuilder();
         families.values().forEach(family -> family.write(text));
         text.append("# EOF\n");
-        Files.writeString(folder.resolve("metrics.om"), text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve("metrics.om"), text);
     }
 
     /** Adds what one variant has to the families of all. */

@@ -1,6 +1,7 @@
 package io.biplane.report.page;
 
 import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunResult;
@@ -13,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ public final class HdrFiles implements ReportWriter {
         }
         // The library ends lines as the machine does.
         String text = bytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
-        Files.writeString(file, text, StandardCharsets.UTF_8);
+        WholeFile.write(file, text);
     }
 
     private static void log(VariantResult variant, PrintStream out) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 
 import io.biplane.report.export.CausesJson;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.MachineUse;
@@ -23,8 +24,6 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -46,9 +45,11 @@ public final class JsonReport implements ReportWriter {
 
     @Override
     public void write(RunResult result, Path folder) throws IOException {
-        try (Writer file = Files.newBufferedWriter(
-                        folder.resolve("results.json"), StandardCharsets.UTF_8);
-                JsonGenerator json = new JsonFactory().createGenerator(file)) {
+        WholeFile.write(folder.resolve("results.json"), file -> write(result, file));
+    }
+
+    private void write(RunResult result, Writer file) throws IOException {
+        try (JsonGenerator json = new JsonFactory().createGenerator(file)) {
             DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
             DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
             printer.indentObjectsWith(indenter);

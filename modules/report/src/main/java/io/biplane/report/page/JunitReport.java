@@ -3,6 +3,7 @@ package io.biplane.report.page;
 import io.biplane.checker.history.Visible;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ReportWriter;
@@ -13,8 +14,6 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +62,7 @@ public final class JunitReport implements ReportWriter {
         } catch (XMLStreamException e) {
             throw new IOException("cannot write junit.xml", e);
         }
-        Files.writeString(folder.resolve("junit.xml"), text.toString(), StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve("junit.xml"), text.toString());
     }
 
     /** @param ran empty when it never began */

@@ -8,14 +8,13 @@ import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -53,7 +52,7 @@ public final class PictureFiles implements ReportWriter {
 
     private static void file(Path folder, String name, String suffix, String text)
             throws IOException {
-        Files.writeString(folder.resolve(name + suffix + ".svg"), text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve(name + suffix + ".svg"), text);
     }
 
     /**

@@ -2,13 +2,12 @@ package io.biplane.report.page;
 
 import io.biplane.report.sequence.TrackPicture;
 import io.biplane.report.svg.Svg;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -25,10 +24,7 @@ public final class TimelinePage implements ReportWriter {
     public void write(RunResult result, Path folder) throws IOException {
         for (VariantResult variant : result.variants()) {
             String suffix = PictureFiles.suffix(result, variant);
-            Files.writeString(
-                    folder.resolve("timeline" + suffix + ".html"),
-                    page(result, variant),
-                    StandardCharsets.UTF_8);
+            WholeFile.write(folder.resolve("timeline" + suffix + ".html"), page(result, variant));
         }
     }
 

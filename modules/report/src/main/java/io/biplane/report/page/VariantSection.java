@@ -13,6 +13,7 @@ import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The pictures of one variant, over one axis of time. */
 final class VariantSection {
@@ -50,6 +51,7 @@ final class VariantSection {
         html.folded("Answers a second", RatePicture.draw(variant, all, axis));
         html.raw("<h3>Steps, and what makes statements slower</h3>\n");
         html.raw(SeriesPicture.draw(variant, axis));
+        buggified();
         String paths = PathPicture.draw(variant);
         if (!paths.isEmpty()) {
             html.raw("<h3>Where the time of the slowest operations went</h3>\n").raw(paths);
@@ -68,6 +70,17 @@ final class VariantSection {
         if (!closeUps.isEmpty()) {
             html.raw("<h3>Close up</h3>\n");
             closeUps.forEach(html::raw);
+        }
+    }
+
+    /** They are no steps, and explain what no step does. */
+    private void buggified() {
+        String points = variant.course().buggified().entrySet().stream()
+                .map(point -> point.getKey() + " " + point.getValue())
+                .collect(Collectors.joining(", "));
+        if (!points.isEmpty()) {
+            html.element("p", "", "How often buggify did something legal but rare: " + points + ".")
+                    .raw("\n");
         }
     }
 

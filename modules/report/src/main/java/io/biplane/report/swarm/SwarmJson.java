@@ -13,12 +13,15 @@ import io.biplane.testbed.runner.swarm.PhaseOutages;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** {@code summary.json}: what the swarm tried and what it found. Keys are sorted. */
 final class SwarmJson {
@@ -77,6 +80,7 @@ final class SwarmJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+        worst();
         // The store's list looks for it at the end of the file.
         json.writeStringField("verdict", verdict.toLowerCase(Locale.ROOT));
         json.writeEndObject();
@@ -165,10 +169,44 @@ final class SwarmJson {
             json.writeStringField("file", run.file());
             json.writeStringField("repeated", RunLines.word(run.confirmation()));
             json.writeNumberField("seed", run.seed());
+            strings("variants", run.brokenVariants());
             json.writeEndObject();
         }
         json.writeEndArray();
+        shared(runs);
         json.writeStringField("what", failure.toString());
+        json.writeEndObject();
+    }
+
+    /** The runs to look at first; one that has not come to its end has no outage. */
+    private void worst() throws IOException {
+        List<SwarmRun> runs = swarm.worst(SwarmPage.WORST_COUNT);
+        json.writeObjectFieldStart("to_look_at");
+        json.writeArrayFieldStart("runs");
+        for (SwarmRun run : runs) {
+            json.writeStartObject();
+            json.writeStringField("file", run.file());
+            Optional<SeedRun> whole = run.run().filter(made -> !made.isStopped());
+            if (whole.isPresent()) {
+                json.writeNumberField(
+                        "longest_outage_nanos", Math.round(whole.get().outageNanos()));
+            }
+            json.writeStringField("replay", swarm.file(run).replayCommand(run));
+            json.writeNumberField("seed", run.seed());
+            json.writeStringField("verdict", RunLines.word(run.verdict()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        shared(runs);
+        json.writeEndObject();
+    }
+
+    /** What each of these runs has and not all others, with its share of all runs. */
+    private void shared(List<SwarmRun> runs) throws IOException {
+        json.writeObjectFieldStart("shared");
+        for (Map.Entry<String, Share> trait : new TreeMap<>(swarm.sharedBy(runs)).entrySet()) {
+            share(trait.getKey(), trait.getValue());
+        }
         json.writeEndObject();
     }
 

@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 
 /** {@code summary.html}: what was found, how much was tried, which runs to look at. */
 final class SwarmPage {
-    private static final int WORST_COUNT = 10;
+    /** Runs to look at first. */
+    static final int WORST_COUNT = 10;
+
     private static final int SEEDS_NAMED_MAX = 20;
 
     private final Swarm swarm;
@@ -89,6 +91,11 @@ final class SwarmPage {
     private void failure(FailureClass failure, List<SwarmRun> runs) {
         html.append("<tr><td class=\"broken\">")
                 .append(Svg.escape(swarm.prefixOf(swarm.file(runs.get(0))) + failure));
+        String variants = runs.stream()
+                .flatMap(run -> run.brokenVariants().stream())
+                .distinct()
+                .collect(Collectors.joining("; "));
+        html.append(variants.isEmpty() ? "" : Svg.escape(", with " + variants));
         html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
         html.append(runs.stream()
                 .limit(SEEDS_NAMED_MAX)

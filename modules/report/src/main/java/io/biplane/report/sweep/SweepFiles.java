@@ -2,12 +2,11 @@ package io.biplane.report.sweep;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.report.picture.OutagePicture;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.sweep.Sweep;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Writes everything about a sweep into its folder. */
@@ -24,20 +23,26 @@ public final class SweepFiles {
 
     /** Writes all files; the same sweep gives the same bytes. */
     public static void write(Sweep sweep, Path folder) throws IOException {
-        file(folder, SUMMARY, SummaryJson.of(sweep));
+        // What each seed came to goes first, should the disk be nearly full.
         file(folder, "seeds.tsv", SeedTable.of(sweep));
+        file(folder, SUMMARY, SummaryJson.of(sweep));
         file(folder, "outages.svg", OutagePicture.draw(sweep));
         file(folder, PAGE, new SummaryPage(sweep).render());
     }
 
+    /** What {@link #SUMMARY} holds. */
+    public static String summary(Sweep sweep) {
+        return SummaryJson.of(sweep);
+    }
+
     private static void file(Path folder, String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve(name), text);
     }
 
     /** Keeps the text that the seeds had, and the flags that changed it, for a later comparison. */
     public static void writeSource(String text, RunHeader header, Path folder) throws IOException {
         String flags =
                 header.flags().isEmpty() ? "" : "# with" + Visible.line(header.flags()) + "\n";
-        Files.writeString(folder.resolve(SOURCE), flags + text, StandardCharsets.UTF_8);
+        WholeFile.write(folder.resolve(SOURCE), flags + text);
     }
 }

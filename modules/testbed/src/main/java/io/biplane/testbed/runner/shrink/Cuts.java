@@ -381,9 +381,27 @@ public final class Cuts {
         return paths;
     }
 
-    /** Whether one of the {@link #details} is a whole load or cluster. */
-    public static boolean isBystander(List<String> path) {
-        return path.size() == 2;
+    /**
+     * Keys, by path, without which a run is no harsher: whole loads and clusters, and chance that
+     * there is none of by default. Any other default might break a bound by itself.
+     */
+    public static List<List<String>> detailsOfBound(Tree file) {
+        return Stream.concat(
+                        details(file).stream().filter(path -> path.size() == 2),
+                        Stream.of(
+                                        List.of(ScenarioKeys.EXPLORE_INTERLEAVINGS.name()),
+                                        List.of(
+                                                ScenarioKeys.NETWORK.name(),
+                                                EnvironmentKeys.LOSS.name()),
+                                        List.of(
+                                                ScenarioKeys.CLOCKS.name(),
+                                                EnvironmentKeys.OFFSET.name()),
+                                        List.of(
+                                                ScenarioKeys.CLOCKS.name(),
+                                                EnvironmentKeys.DRIFT.name()))
+                                .filter(path ->
+                                        file.at(path.toArray(String[]::new)).isPresent()))
+                .toList();
     }
 
     private static void below(Tree in, List<String> path, String name, List<List<String>> paths) {

@@ -131,7 +131,7 @@ public record SwarmRun(
     }
 
     /** Labels of the variants that came to their end with that; none where nothing is compared. */
-    private List<String> brokenVariants() {
+    public List<String> brokenVariants() {
         return run.stream()
                 .flatMap(known -> known.variants().stream())
                 .filter(variant -> !variant.label().isEmpty()
