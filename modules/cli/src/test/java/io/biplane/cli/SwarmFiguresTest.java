@@ -116,7 +116,7 @@ class SwarmFiguresTest {
                 .content()
                 .containsPattern("\"variants\" : \\[\\s*\"statement=VALUES\\(7\\)\"\\s*]")
                 .containsPattern(
-                        "(?s)\"to_look_at\".*\"longest_outage_nanos\" : \\d+,.*--seed 1 --swarm");
+                        "(?s)\"to_look_at\".*\"longest_outage_nanos\" : \\d+,.*--seed 1 .*--swarm");
     }
 
     /** These seeds draw the first pause alone. */

@@ -137,7 +137,11 @@ public final class PicturedRun {
             return told.after(result.map(PicturedRun::broken).orElse(List.of()));
         }
         say("and once more, for the messages that the picture shows");
-        SpaceTime picture = second(scenario, cone.get().reader());
+        return drawn(told, scenario, second(scenario, cone.get().reader()), follow);
+    }
+
+    /** With the picture, and its page if that can be written. */
+    private Told drawn(Told told, Scenario scenario, SpaceTime picture, Optional<Follow> follow) {
         String name = Stream.of("explained", scenario.variant().fileName())
                         .filter(part -> header.scenarios().size() > 1 || part.equals("explained"))
                         .collect(Collectors.joining("-"))

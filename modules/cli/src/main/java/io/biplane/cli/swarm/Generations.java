@@ -8,6 +8,7 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Opens the runs of a swarm, a generation at a time, and says which seeds draw the faults and
@@ -51,8 +52,19 @@ final class Generations {
         return drawsOf.getOrDefault(number, List.of());
     }
 
-    /** A run is over. */
-    synchronized void ended(int number, SwarmRun run) {
+    /**
+     * What takes each run that is over. A swarm that does not explore has all runs open at once.
+     */
+    Consumer<SwarmRun> learning(boolean explores) {
+        if (!explores) {
+            leases.open(orders.count());
+            return run -> {};
+        }
+        Map<String, Integer> numbers = orders.numbers();
+        return run -> ended(numbers.get(Orders.name(run.file(), run.seed())), run);
+    }
+
+    private synchronized void ended(int number, SwarmRun run) {
         ended.put(number, run);
         while (isNextComplete()) {
             for (int end = learnt + SIZE; learnt < end; learnt++) {

@@ -243,18 +243,11 @@ final class SwarmRunner {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first().keySet());
         Generations generations = new Generations(orders, leases, plan.first());
-        if (!flags.explores()) {
-            leases.open(orders.count());
-        }
         Map<String, Integer> numbers = orders.numbers();
         ClassBudget classBudget =
                 new ClassBudget(flags.classBudget(), orders, plan.first().keySet());
         Consumer<SwarmRun> count = classBudget::ended;
-        Consumer<SwarmRun> learn = run -> {
-            if (flags.explores()) {
-                generations.ended(numbers.get(Orders.name(run.file(), run.seed())), run);
-            }
-        };
+        Consumer<SwarmRun> learn = generations.learning(flags.explores());
         Consumer<SwarmRun> note = count.andThen(learn);
         Consumer<SwarmRun> resume =
                 classBudget.inTurn(run -> watch.resume(run, plan.earlier().orElseThrow()));

@@ -127,9 +127,8 @@ public final class ScenarioBinder {
         }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);
-        List<String> omitted = fields.optional(ScenarioKeys.OMIT).orElse(List.of());
-        omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
-        Omission omission = Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted);
+        Omission omission =
+                Omission.of(timeline, fields.optional(ScenarioKeys.FAULTS), omitted(fields, all));
         omission.check(expectations, identity.variant(), context);
         Omission.checkVerbs(fields, written, context);
         Expectations judged = omission.expectations(expectations).under(budget);
@@ -342,5 +341,11 @@ public final class ScenarioBinder {
                 fields.value(EnvironmentKeys.CLIENTS),
                 fields.value(EnvironmentKeys.LOSS),
                 fields.value(EnvironmentKeys.RTO_MIN));
+    }
+
+    private static List<String> omitted(Fields fields, Known all) {
+        List<String> omitted = fields.optional(ScenarioKeys.OMIT).orElse(List.of());
+        omitted.forEach(name -> all.checkStep(name, fields.position(ScenarioKeys.OMIT)));
+        return omitted;
     }
 }

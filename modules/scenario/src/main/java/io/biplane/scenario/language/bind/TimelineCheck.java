@@ -27,13 +27,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -60,16 +60,15 @@ final class TimelineCheck {
     /** What is wrong whatever other steps and the cluster may be. */
     void checkEach() {
         // Of a repeated step only the firing that ends last: a horizon for that one has all.
+        Map<String, TimelineStep> beyond = new LinkedHashMap<>();
         steps.stream()
                 .filter(step -> times.firesAt(step) >= horizonNanos
                         || step.trigger() instanceof StepTrigger.At && endOf(step) > horizonNanos)
-                .collect(Collectors.toMap(
-                        TimelineStep::group,
-                        step -> step,
-                        BinaryOperator.maxBy(Comparator.comparingLong(this::endOf)),
-                        LinkedHashMap::new))
-                .values()
-                .forEach(this::reportBeyondHorizon);
+                .forEach(step -> beyond.merge(
+                        step.group(),
+                        step,
+                        BinaryOperator.maxBy(Comparator.comparingLong(this::endOf))));
+        beyond.values().forEach(this::reportBeyondHorizon);
         steps.forEach(this::checkCycle);
         steps.forEach(this::checkSides);
         steps.forEach(this::checkHeal);
