@@ -55,7 +55,7 @@ class GreenForNothingTest {
             check ./ --load kv                             | --load goes with --model
             check ./h.edn -m register --only raed          | has no 'raed' (did you mean 'read'?)
             check ./h.edn -m register --load kv            | --load: the history has no 'kv'
-            check ./h.edn -m register --draw ./a.yaml      | cannot read or draw
+            check ./h.edn -m register --draw ./a.yaml      | neither a folder nor an .svg file
             check ./h.edn -m list-append:read-committed --level serializable | --level means nothing
             run ./a.yaml --set nodes=1..3 --concurrency 2n | are drawn or compared
             workload init pgbench --url postgres://h:99999 | is no URL
