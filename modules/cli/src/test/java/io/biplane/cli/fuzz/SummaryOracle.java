@@ -463,14 +463,27 @@ final class SummaryOracle {
         Predicate<Operation> isMeant = operation -> operation.load().equals(ofLoad.load())
                 && plane.map(name -> isOn(name, operation)).orElse(true)
                 && ofLoad.operation().map(operation.name()::equals).orElse(true);
-        List<Operation> own = ofLoad.metric() == LoadMetric.THROUGHPUT
-                ? ended(from, until, isMeant)
-                : counting(from, until, isMeant);
-        return own.isEmpty()
-                        && ofLoad.metric() != LoadMetric.OPERATIONS
-                        && ofLoad.metric() != LoadMetric.THROUGHPUT
+        if (ofLoad.metric() == LoadMetric.THROUGHPUT) {
+            return throughput(ofLoad, isMeant, from, until);
+        }
+        List<Operation> own = counting(from, until, isMeant);
+        return own.isEmpty() && ofLoad.metric() != LoadMetric.OPERATIONS
                 ? OptionalDouble.empty()
                 : value(ofLoad, own, from, until);
+    }
+
+    /** As the reference says: of the part in which the load runs, if that is a second or more. */
+    private OptionalDouble throughput(
+            Metric.OfLoad metric, Predicate<Operation> isMeant, long from, long until) {
+        LoadSpec load = loads.stream()
+                .filter(one -> one.name().equals(metric.load()))
+                .findFirst()
+                .orElseThrow();
+        long begins = Math.max(from, load.arrivals().fromNanos());
+        long ends = Math.min(until, load.arrivals().untilNanos());
+        return ends - begins >= 1_000_000_000L
+                ? value(metric, ended(begins, ends, isMeant), begins, ends)
+                : value(metric, ended(from, until, isMeant), from, until);
     }
 
     /**
