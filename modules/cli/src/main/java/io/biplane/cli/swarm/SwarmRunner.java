@@ -208,16 +208,23 @@ final class SwarmRunner {
         ToWorker.Order order = orders.order(
                 buildId(), changes.arguments(), flags.seedBudgetNanos(), flags.explores());
         Map<String, Integer> numbers = orders.numbers();
-        if (flags.resume().isPresent()) {
-            Path earlier = flags.resume().get();
-            Journal journal = Journal.in(earlier);
-            List<SwarmRun> known = journal.read(order.id(), numbers.keySet(), this::tell).stream()
-                    .filter(orders::isWhole)
-                    .toList();
-            // A link such as store/current is about to point elsewhere.
-            return new Plan(
-                    orders, order, journal.first(), known, Optional.of(earlier.toRealPath()));
+        if (flags.resume().isEmpty()) {
+            return new Plan(orders, order, first(corpus, numbers), List.of(), Optional.empty());
         }
+        Path earlier = flags.resume().get();
+        Journal journal = Journal.in(earlier);
+        List<SwarmRun> known = journal.read(order.id(), numbers.keySet(), this::tell).stream()
+                .filter(orders::isWhole)
+                .toList();
+        // With which run a class budget ends depends on the order.
+        Map<Integer, List<Long>> first =
+                flags.classBudget() == ClassBudget.NONE ? first(corpus, numbers) : journal.first();
+        // A link such as store/current is about to point elsewhere.
+        return new Plan(orders, order, first, known, Optional.of(earlier.toRealPath()));
+    }
+
+    private Map<Integer, List<Long>> first(Corpus corpus, Map<String, Integer> numbers)
+            throws IOException {
         Map<Integer, List<Long>> first = new TreeMap<>();
         Set<String> otherBuilds = new TreeSet<>();
         for (Corpus.Entry broken :
@@ -233,7 +240,7 @@ final class SwarmRunner {
                             + String.join(", ", otherBuilds)
                             + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
         }
-        return new Plan(orders, order, first, List.of(), Optional.empty());
+        return first;
     }
 
     /** Here, and wherever workers are; the result says who had which. */
