@@ -10,6 +10,8 @@ import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.cluster.NodeVolume;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -198,7 +200,12 @@ public final class Faults {
                         new Bursts(simulation, random("bursts"), loss, impairment.burstNanos()))
                 : Optional.empty();
         if (loss > 0) {
-            rules.add(network().lose(name + " loss " + loss, (from, to) -> {
+            // The name is in the digest, and Java 19 prints some doubles otherwise than 17.
+            String share = new BigDecimal(loss)
+                    .round(MathContext.DECIMAL32)
+                    .stripTrailingZeros()
+                    .toPlainString();
+            rules.add(network().lose(name + " loss " + share, (from, to) -> {
                 if (!isAcross.test(from, to)) {
                     return 0;
                 }
