@@ -41,12 +41,11 @@ final class ClassBudget {
     private volatile Optional<FailureClass> spentBy = Optional.empty();
 
     /** @param first numbers of the runs that are given out before the others */
-    ClassBudget(int runsMax, Orders orders, Set<Integer> first) {
+    ClassBudget(int runsMax, ToIntFunction<SwarmRun> numberOf, Set<Integer> first) {
         this.runsMax = runsMax;
-        Map<String, Integer> numbers = orders.numbers();
         NavigableSet<Integer> ahead = new TreeSet<>(first);
         this.placeOf = run -> {
-            int number = numbers.get(Orders.name(run.file(), run.seed()));
+            int number = numberOf.applyAsInt(run);
             return ahead.contains(number)
                     ? ahead.headSet(number).size()
                     : number + ahead.tailSet(number).size();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Opens the runs of a swarm, a generation at a time, and says which seeds draw the faults and
@@ -55,13 +56,12 @@ final class Generations {
     /**
      * What takes each run that is over. A swarm that does not explore has all runs open at once.
      */
-    Consumer<SwarmRun> learning(boolean explores) {
+    Consumer<SwarmRun> learning(boolean explores, ToIntFunction<SwarmRun> numberOf) {
         if (!explores) {
             leases.open(orders.count());
             return run -> {};
         }
-        Map<String, Integer> numbers = orders.numbers();
-        return run -> ended(numbers.get(Orders.name(run.file(), run.seed())), run);
+        return run -> ended(numberOf.applyAsInt(run), run);
     }
 
     private synchronized void ended(int number, SwarmRun run) {

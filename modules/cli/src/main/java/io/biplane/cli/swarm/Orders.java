@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /**
  * The runs of a swarm by number, each seed with all files; and the swarm as another machine, or a
@@ -96,6 +97,12 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
             numbers.put(name(number), number);
         }
         return numbers;
+    }
+
+    /** The same of runs that are over. */
+    ToIntFunction<SwarmRun> numbering() {
+        Map<String, Integer> numbers = numbers();
+        return run -> numbers.get(name(run.file(), run.seed()));
     }
 
     private String name(int number) {

@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 
 /** Runs a swarm: orders the runs, has failures confirmed, prints, and has the files written. */
 final class SwarmRunner {
@@ -250,16 +251,16 @@ final class SwarmRunner {
         Orders orders = plan.orders();
         Leases leases = new Leases(orders.count(), plan.first().keySet());
         Generations generations = new Generations(orders, leases, plan.first());
-        Map<String, Integer> numbers = orders.numbers();
+        ToIntFunction<SwarmRun> numberOf = orders.numbering();
         ClassBudget classBudget =
-                new ClassBudget(flags.classBudget(), orders, plan.first().keySet());
+                new ClassBudget(flags.classBudget(), numberOf, plan.first().keySet());
         Consumer<SwarmRun> count = classBudget::ended;
-        Consumer<SwarmRun> learn = generations.learning(flags.explores());
+        Consumer<SwarmRun> learn = generations.learning(flags.explores(), numberOf);
         Consumer<SwarmRun> note = count.andThen(learn);
         Consumer<SwarmRun> resume =
                 classBudget.inTurn(run -> watch.resume(run, plan.earlier().orElseThrow()));
         for (SwarmRun run : plan.known()) {
-            leases.end(numbers.get(Orders.name(run.file(), run.seed())));
+            leases.end(numberOf.applyAsInt(run));
             note.andThen(resume).accept(run);
         }
 
