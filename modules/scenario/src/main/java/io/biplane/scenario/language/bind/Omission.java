@@ -59,9 +59,7 @@ final class Omission {
     static void checkVerbs(Fields file, List<TimelineStep> timeline, ReadContext context) {
         List<String> has =
                 timeline.stream().map(step -> step.verb().name()).distinct().toList();
-        List<String> named = file.optional(ScenarioKeys.FAULTS).orElse(List.of()).stream()
-                .filter(verb -> !verb.equals("none"))
-                .toList();
+        List<String> named = file.optional(ScenarioKeys.FAULTS).orElse(List.of());
         if (named.isEmpty() || has.isEmpty() || named.stream().anyMatch(has::contains)) {
             return;
         }
