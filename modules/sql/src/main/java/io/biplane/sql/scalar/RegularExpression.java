@@ -1,40 +1,65 @@
 package io.biplane.sql.scalar;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+
 import io.biplane.sql.ast.Expr.BinaryOperator;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import java.util.regex.MatchResult;
 
 /**
- * The operators {@code ~ !~ ~* !~*}: whether a part of a text matches. Patterns are those of
- * {@link Pattern}, which agree with PostgreSQL's on what both know of POSIX 1003.2 and Perl, but
- * for the longest match, which makes no difference to whether there is one, and for {@code $} and
- * what stands in brackets, which are put right.
+ * The operators {@code ~ !~ ~* !~*}: whether a part of a text matches. Patterns are those of RE2,
+ * as in the modelled system: there are no back references, and nothing looks ahead or behind.
+ * Decision: {@code docs/decisions/0415-answers-that-no-jvm-changes.md}.
  */
 public final class RegularExpression {
     /**
-     * Most characters that one match may look at. Our choice: seconds for a pattern that tries all
-     * ways, far above any use.
+     * Of a pattern. RE2/J recurses by its operators, and what overflows a stack differs from one
+     * moment to the next. Our choice: all that is smaller fits into 640 KiB, of the usual 1 MiB.
      */
-    private static final int STEPS_MAX = 50_000_000;
+    private static final int SIZE_MAX = 4_000;
 
-    /** {@code [:digit:]}, or one character as {@code [.a.]} or {@code [=a=]}. */
-    private static final Pattern NAMED_CLASS = Pattern.compile("\\[:(\\w*):]|\\[([.=])(.)\\2]");
+    /** What counts beside a character, which counts one: as measured by the stack that it takes. */
+    private static final int OPERATOR_SIZE = 4;
 
-    private static final String WORD_BEGIN = "[[:<:]]";
-    private static final String WORD_END = "[[:>:]]";
+    private static final int OPTIONAL_REPETITION_SIZE = 6;
 
-    /** As Java spells them. Source: PostgreSQL 15 manual §9.7.3.2. */
-    private static final List<String> CLASSES = List.of(
-            "Alnum", "Alpha", "ASCII", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print",
-            "Punct", "Space", "Upper", "XDigit");
+    private static final List<String> OPERATORS =
+            List.of("(", ")", "|", "*", "+", "?", "^", "$", "\\A", "\\z", "\\b", "\\B");
+
+    /** That size times the length of the text. Our choice: seconds, far above any use. */
+    private static final long STEPS_MAX = 200_000_000;
+
+    private static final String BOUNDARY = "\\[\\[:[<>]:]]";
+
+    private static final String FLAGS = "\\(\\?[a-zA-Z-]*+\\)";
+
+    /** What a repetition behind it does not apply to. */
+    private static final String NO_OPERAND = "[*+?]|\\\\Q\\\\E|" + FLAGS;
+
+    private static final java.util.regex.Pattern CHARACTER =
+            java.util.regex.Pattern.compile("(?s)\\\\x\\{0*(\\p{XDigit}{1,6})}|\\\\?(.)");
+
+    /** Old Cyrillic letters, of which RE2/J 1.8 looks for the other cases without an end. */
+    private static final int UNFOLDABLE_FIRST = 0x1C80;
+
+    private static final int UNFOLDABLE_LAST = 0x1C88;
+
+    /**
+     * Quoted text, an escape, flags, a class in brackets, a counted repetition, or one character.
+     */
+    private static final java.util.regex.Pattern TOKEN = java.util.regex.Pattern.compile(
+            "(?s)\\\\Q.*?(?:\\\\E|\\z)|\\\\[xpP]\\{\\w*+}|\\\\.|" + FLAGS + "|" + BOUNDARY
+                    + "|\\[\\^?+]?+(?:\\[:\\^?\\w*+:]|\\[[.=].[.=]]|\\\\.|[^]])*+]"
+                    + "|\\{(\\d{1,4})(?:,(\\d{1,4})?)?}|.");
 
     private RegularExpression() {}
 
@@ -44,127 +69,102 @@ public final class RegularExpression {
                 || operator == BinaryOperator.NOT_MATCH_ANY_CASE;
         boolean isNegated = operator == BinaryOperator.NOT_MATCH
                 || operator == BinaryOperator.NOT_MATCH_ANY_CASE;
-        int flags = isAnyCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0;
+        int flags = Pattern.DOTALL | (isAnyCase ? Pattern.CASE_INSENSITIVE : 0);
         return Function.infix(
                 operator.symbol(),
                 List.of(Kind.STRING),
                 SqlType.BOOL,
-                (text, pattern) -> finds((String) text, (String) pattern, flags | Pattern.DOTALL)
-                        != isNegated);
+                (text, pattern) -> finds((String) text, (String) pattern, flags) != isNegated);
     }
 
     private static boolean finds(String text, String pattern, int flags) {
+        requireAtMost(SIZE_MAX, pattern.length());
+        List<MatchResult> tokens = TOKEN.matcher(pattern).results().toList();
+        requireAtMost(STEPS_MAX, size(tokens) * text.length());
+        if ((flags & Pattern.CASE_INSENSITIVE) != 0
+                || pattern.matches("(?s).*\\(\\?[a-zA-Z]*i.*")) {
+            tokens.forEach(token -> requireFoldable(token.group()));
+        }
+        StringBuilder inRe2 = new StringBuilder();
+        tokens.forEach(token -> inRe2.append(inRe2(token.group())));
         try {
-            Matcher matcher = Pattern.compile(inJava(pattern), flags).matcher(new Counted(text));
-            return matcher.find();
+            return Pattern.compile(inRe2.toString(), flags).matcher(text).find();
         } catch (PatternSyntaxException malformed) {
             throw new SqlException(
                     SqlState.INVALID_REGULAR_EXPRESSION,
                     "invalid regular expression: " + malformed.getDescription());
-        } catch (StackOverflowError tooDeep) {
-            throw new SqlException(
-                    SqlState.STATEMENT_TOO_COMPLEX, "regular expression is too complex");
         }
-    }
-
-    /** In Java {@code $} also matches before a last line break; what PostgreSQL means is \\z. */
-    private static String inJava(String pattern) {
-        StringBuilder java = new StringBuilder(pattern.length() + 1);
-        int at = 0;
-        while (at < pattern.length()) {
-            char c = pattern.charAt(at++);
-            if (c == '\\' && at < pattern.length()) {
-                java.append(c).append(pattern.charAt(at++));
-            } else if (pattern.startsWith(WORD_BEGIN, at - 1)
-                    || pattern.startsWith(WORD_END, at - 1)) {
-                java.append(pattern.startsWith(WORD_BEGIN, at - 1) ? "\\b(?=\\w)" : "\\b(?<=\\w)");
-                at += WORD_BEGIN.length() - 1;
-            } else if (c == '[') {
-                at = brackets(pattern, at, java.append(c));
-            } else {
-                java.append(c == '$' ? "\\z" : String.valueOf(c));
-            }
-        }
-        return java.toString();
     }
 
     /**
-     * Appends a bracket expression. In Java a further bracket nests, {@code &&} intersects, and
-     * {@code [:digit:]} is five characters.
-     *
-     * @param from index behind its opening bracket
-     * @return index behind it
+     * What PostgreSQL knows beside RE2: a character as {@code [.a.]} or {@code [=a=]}, and the ends
+     * of a word, which RE2 does not tell apart. Source: PostgreSQL 15 manual §9.7.3.2.
      */
-    private static int brackets(String pattern, int from, StringBuilder java) {
-        int first = pattern.startsWith("^", from) ? from + 1 : from;
-        Matcher named = NAMED_CLASS.matcher(pattern);
-        int at = from;
-        while (at < pattern.length()) {
-            char c = pattern.charAt(at);
-            if (c == ']' && at > first) {
-                java.append(c);
-                return at + 1;
+    private static String inRe2(String token) {
+        if (!token.startsWith("[")) {
+            return token;
+        }
+        return token.matches(BOUNDARY)
+                ? "\\b"
+                : token.replaceAll("(?<!^)\\[([.=])(\\P{Punct})\\1]", "$2")
+                        .replaceAll("(?<!^)\\[([.=])(\\p{Punct})\\1]", "\\\\$2");
+    }
+
+    private static void requireFoldable(String token) {
+        int[] points = CHARACTER
+                .matcher(token)
+                .results()
+                .mapToInt(one -> one.group(1) == null
+                        ? one.group(2).codePointAt(0)
+                        : Integer.parseInt(one.group(1), 16))
+                .toArray();
+        for (int i = 0; i < points.length; i++) {
+            boolean isRange = i + 2 < points.length && points[i + 1] == '-';
+            int last = isRange ? Math.max(points[i], points[i + 2]) : points[i];
+            if (points[i] <= UNFOLDABLE_LAST && last >= UNFOLDABLE_FIRST) {
+                throw SqlError.unsupported(
+                                "a regular expression that ignores the case of U+1C80 to U+1C88",
+                                "Use ~, or leave these out of the range.",
+                                0)
+                        .toException();
             }
-            if (c == '[' && named.region(at, pattern.length()).lookingAt()) {
-                java.append(
-                        named.group(1) == null
-                                ? Pattern.quote(named.group(3))
-                                : characterClass(named.group(1)));
-                at = named.end();
-            } else if (c == '\\' && at + 1 < pattern.length()) {
-                java.append(pattern, at, at + 2);
-                at += 2;
+        }
+    }
+
+    /** With each counted repetition written out. */
+    private static long size(List<MatchResult> tokens) {
+        Deque<Long> groupStarts = new ArrayDeque<>();
+        long size = 0;
+        long lastStart = 0;
+        for (MatchResult token : tokens) {
+            String text = inRe2(token.group());
+            if (token.group(1) == null) {
+                if (text.equals("(")) {
+                    groupStarts.push(size);
+                }
+                if (text.equals(")") && !groupStarts.isEmpty()) {
+                    lastStart = groupStarts.pop();
+                } else if (!text.matches(NO_OPERAND)) {
+                    lastStart = size;
+                }
+                size += OPERATORS.contains(text)
+                        ? OPERATOR_SIZE
+                        : text.startsWith("\\Q") ? text.length() : 1;
             } else {
-                java.append("[]&".indexOf(c) < 0 ? "" : "\\").append(c);
-                at++;
+                long least = Long.parseLong(token.group(1));
+                long most = token.group(2) == null ? least : Long.parseLong(token.group(2));
+                size += (size - lastStart) * Math.max(0, most - 1)
+                        + OPTIONAL_REPETITION_SIZE * Math.max(1, most - least);
             }
+            requireAtMost(SIZE_MAX, size);
         }
-        return at;
+        return size;
     }
 
-    /** Of ASCII alone, as in the modelled system, and in PostgreSQL with the collation "C". */
-    private static String characterClass(String name) {
-        if (name.equals("word")) {
-            return "\\w";
-        }
-        return CLASSES.stream()
-                .filter(known -> known.toLowerCase(Locale.ROOT).equals(name))
-                .map(known -> "\\p{" + known + "}")
-                .findFirst()
-                .orElseThrow(() -> new PatternSyntaxException("invalid character class", name, -1));
-    }
-
-    /** A text that ends a match which looks at it too often. State: how often it was looked at. */
-    private static final class Counted implements CharSequence {
-        private final String text;
-        private int steps;
-
-        Counted(String text) {
-            this.text = text;
-        }
-
-        @Override
-        public char charAt(int index) {
-            if (++steps > STEPS_MAX) {
-                throw new SqlException(
-                        SqlState.STATEMENT_TOO_COMPLEX, "regular expression is too complex");
-            }
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.substring(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
+    private static void requireAtMost(long most, long count) {
+        if (count > most) {
+            throw new SqlException(
+                    SqlState.STATEMENT_TOO_COMPLEX, "regular expression is too complex");
         }
     }
 }

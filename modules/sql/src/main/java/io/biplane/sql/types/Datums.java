@@ -1,6 +1,8 @@
 package io.biplane.sql.types;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 
 /** Values compared, hashed and printed, NULL included where that has a meaning. */
@@ -63,5 +65,25 @@ public final class Datums {
     /** The value as PostgreSQL sends it in text format; NULL as the word. */
     public static String format(Kind kind, Object value) {
         return value == Null.NULL ? "NULL" : kind.format(value);
+    }
+
+    /**
+     * The fewest digits that read back as a finite number, and of those the nearest. Each release
+     * of Java gives the same: that of {@link Double#toString} may be a digit too long, or end in
+     * another (JDK-4511638), or lie half way to the next number, which PostgreSQL does not take.
+     */
+    public static BigDecimal digits(double number) {
+        BigDecimal exact = new BigDecimal(number);
+        BigDecimal half = new BigDecimal(Math.ulp(number)).divide(BigDecimal.valueOf(2));
+        for (int digits = 1; ; digits++) {
+            // Below a power of two numbers lie closer, so the nearest digits may be another's.
+            for (RoundingMode mode : List.of(RoundingMode.HALF_EVEN, RoundingMode.UP)) {
+                BigDecimal rounded = exact.round(new MathContext(digits, mode));
+                if (exact.subtract(rounded).abs().compareTo(half) < 0
+                        && rounded.doubleValue() == number) {
+                    return rounded.stripTrailingZeros();
+                }
+            }
+        }
     }
 }

@@ -18,8 +18,6 @@ final class FloatKind extends Kind {
     private static final int PLAIN_EXPONENT_MIN = -4;
 
     private static final int PLAIN_EXPONENT_MAX = 14;
-    /** Digits that tell any two numbers apart. */
-    private static final int DIGITS_MAX = 17;
 
     FloatKind() {
         super(new Entry("float8", 701, 1022, Category.NUMERIC), Double.class);
@@ -64,7 +62,7 @@ final class FloatKind extends Kind {
         if (number == 0) {
             return 1 / number > 0 ? "0" : "-0";
         }
-        return text(shortest(number), PLAIN_EXPONENT_MAX);
+        return text(Datums.digits(number), PLAIN_EXPONENT_MAX);
     }
 
     private static String text(BigDecimal shortest, int plainExponentMax) {
@@ -105,29 +103,6 @@ final class FloatKind extends Kind {
         return text(
                 new BigDecimal(number).round(digits).stripTrailingZeros(),
                 digits.getPrecision() - 1);
-    }
-
-    /**
-     * The JDK's text may have a digit too many (JDK-4511638, mended in release 19), or lie half way
-     * to the next number, which PostgreSQL does not take.
-     */
-    private static BigDecimal shortest(double number) {
-        BigDecimal exact = new BigDecimal(number);
-        BigDecimal half = new BigDecimal(Math.ulp(number)).divide(BigDecimal.valueOf(2));
-        BigDecimal best = new BigDecimal(Double.toString(number));
-        if (exact.subtract(best).abs().compareTo(half) >= 0) {
-            best = exact.round(new MathContext(DIGITS_MAX, RoundingMode.HALF_EVEN));
-        }
-        best = best.stripTrailingZeros();
-        for (int digits = best.precision() - 1; digits > 0; digits--) {
-            BigDecimal shorter = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-            if (exact.subtract(shorter).abs().compareTo(half) >= 0
-                    || shorter.doubleValue() != number) {
-                break;
-            }
-            best = shorter.stripTrailingZeros();
-        }
-        return best;
     }
 
     @Override
@@ -207,7 +182,8 @@ final class FloatKind extends Kind {
             throw new SqlException(
                     SqlState.NUMERIC_OUT_OF_RANGE, "cannot convert " + number + " to decimal");
         }
-        return BigDecimal.valueOf(number);
+        BigDecimal digits = Datums.digits(number);
+        return digits.setScale(Math.max(0, digits.scale()));
     }
 
     @Override

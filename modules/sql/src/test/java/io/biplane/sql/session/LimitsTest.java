@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -268,5 +269,73 @@ class LimitsTest {
                                 "SELECT 'ééééé\\101'::BYTES = 'éééééA'::BYTES, ltrim('😀a', '😁'), oidvectortypes('{23,NULL}'::OID[])")
                         .rows())
                 .containsExactly(Row.of(true, "😀a", "integer"));
+    }
+
+    /** What overflows a stack depends on which of its code a JVM has compiled. */
+    @Test
+    void when_aTextIsLong_then_aRegularExpressionMatchesWhateverTheStack() {
+        assertThat(server.run(session, "SELECT repeat('ab', 50000) ~ '^(a|b)*$'")
+                        .rows())
+                .containsExactly(Row.of(true));
+        assertThat(server.run(session, "SELECT repeat('a', 40) ~ '" + "(|a)".repeat(40) + "b'")
+                        .rows())
+                .containsExactly(Row.of(false));
+    }
+
+    @Test
+    void when_aRegularExpressionIsLarge_then_itRunsOrIsTooComplex() throws Exception {
+        List<String> largest = List.of(
+                "(".repeat(499) + "a" + ")".repeat(499),
+                "(".repeat(333) + "a" + ")*".repeat(333),
+                "(a|".repeat(307) + "a" + ")".repeat(307),
+                "a{0,571}",
+                "(){499}",
+                "(|){332}",
+                "a*".repeat(800),
+                "^".repeat(1_000));
+        FutureTask<Void> withSmallStack = new FutureTask<>(() -> {
+            largest.forEach(
+                    pattern -> assertThat(server.run(session, "SELECT 'a' ~ '" + pattern + "'")
+                                    .rows())
+                            .containsExactly(Row.of(true)));
+            return null;
+        });
+        new Thread(null, withSmallStack, "small stack", 640 << 10).start();
+        withSmallStack.get();
+        for (String pattern : List.of(
+                "((a{99}){99}){99}",
+                "(){400}\\Q\\E{100}",
+                "(a{900})*(?i){100}",
+                "(a{900}\\Q(\\E){9}",
+                "(".repeat(9_000))) {
+            StatementResult result = server.run(session, "SELECT 'a' ~ '" + pattern + "'");
+            assertThat(result.error().orElseThrow().code()).as(pattern).isEqualTo("54001");
+        }
+    }
+
+    /** Java 17 has other digits for these than Java 25. */
+    @Test
+    void when_aFloatBecomesTextOrDecimal_then_itHasTheDigitsThatPostgreSqlPrints() {
+        String floats = "SELECT '2.8578753908417797e25'::FLOAT8::STRING,"
+                + " '1.9400994884341945e25'::FLOAT8::DECIMAL::STRING, '2e23'::FLOAT8::STRING,"
+                + " 100::FLOAT8::DECIMAL::STRING, '5.684341886080802e-14'::FLOAT8::STRING";
+        assertThat(server.run(session, floats).rows())
+                .containsExactly(Row.of(
+                        "2.8578753908417797e+25",
+                        "19400994884341945000000000",
+                        "1.9999999999999998e+23",
+                        "100",
+                        "5.684341886080802e-14"));
+    }
+
+    @Test
+    void when_aRangeHasLettersWhoseCaseIsNeverFound_then_itIsRefusedAndOthersAreNot() {
+        for (String match :
+                List.of("~* '[\\x{80}-\\x{FFFF}]'", "~ '(?i)\u1c80'", "~* '[--\\x{1C81}]'")) {
+            StatementResult result = server.run(session, "SELECT 'a' " + match);
+            assertThat(result.error().orElseThrow().code()).as(match).isEqualTo("0A000");
+        }
+        String others = "SELECT 'a' ~ '[\\x{80}-\\x{FFFF}]', 'A' ~* '[a-z\\x{4E00}-\\x{9FFF}]'";
+        assertThat(server.run(session, others).rows()).containsExactly(Row.of(false, true));
     }
 }

@@ -3,6 +3,7 @@ package io.biplane.sql.types.time;
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.types.AggregateSignature;
 import io.biplane.sql.types.AggregateSignature.Accumulator;
+import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.Kind;
@@ -182,7 +183,7 @@ public final class IntervalKind extends Kind {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
             throw DataErrors.outOfRange("interval");
         }
-        return BigDecimal.valueOf(number);
+        return Datums.digits(number);
     }
 
     private static Interval times(Object interval, BigDecimal factor) {
