@@ -28,14 +28,25 @@ public final class CommandFailure extends RuntimeException {
      * it.
      */
     public static CommandFailure of(String what, IOException failure) {
-        String reason = failure instanceof NoSuchFileException
+        return usage(what + ": " + failure.getMessage() + reason(failure));
+    }
+
+    private static String reason(IOException failure) {
+        return failure instanceof NoSuchFileException
                 ? ": there is no such file or folder"
                 : failure instanceof AccessDeniedException
                         ? ": permission denied"
                         : failure instanceof FileAlreadyExistsException
                                 ? ": a file is in the way"
                                 : "";
-        return usage(what + ": " + failure.getMessage() + reason);
+    }
+
+    /**
+     * A remedy for a failed write, and before it that for a full disk, which has no exception of
+     * its own.
+     */
+    public static String remedy(IOException failure, String remedy) {
+        return (reason(failure).isEmpty() ? "make room, or " : "") + remedy;
     }
 
     /**
@@ -45,7 +56,7 @@ public final class CommandFailure extends RuntimeException {
      */
     public static CommandFailure unwritable(String what, IOException failure, String remedy) {
         return usage(
-                of("cannot write " + what, failure).getMessage() + "; make room, or " + remedy);
+                of("cannot write " + what, failure).getMessage() + "; " + remedy(failure, remedy));
     }
 
     public ExitCode code() {

@@ -1,5 +1,7 @@
 package io.biplane.cli.flags;
 
+import io.biplane.testbed.files.WholeFile;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -16,16 +18,23 @@ public final class OutFile {
      * @throws CommandFailure when it may not
      */
     public static void check(String flag, Path file, String suffix) {
-        Path folder = file.toAbsolutePath().getParent();
-        if (Files.isDirectory(file)
-                || !Files.isDirectory(folder)
-                || !Files.isWritable(Files.exists(file) ? file : folder)) {
-            throw CommandFailure.usage("cannot write " + file + "; name another file with " + flag);
-        }
+        requireWritable(flag, file);
         boolean isOfTheKind = file.toString().toLowerCase(Locale.ROOT).endsWith(suffix);
         if (!isOfTheKind && Files.isRegularFile(file) && file.toFile().length() > 0) {
             throw CommandFailure.usage(file + " is there already, and no " + suffix
                     + " file; name another with " + flag);
         }
+    }
+
+    /**
+     * The same, whatever the file holds.
+     *
+     * @throws CommandFailure when it cannot be written
+     */
+    public static void requireWritable(String flag, Path file) {
+        WholeFile.obstacle(file).ifPresent(why -> {
+            throw CommandFailure.usage(
+                    "cannot write " + file + ": " + why + "; name another file with " + flag);
+        });
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.flags.OutFile;
 import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
@@ -18,18 +19,8 @@ record Result(Path path) {
     /** Finds out whether it can be written, before anything takes time. */
     Result(Path path, Path input) throws IOException {
         this(path);
-        Path folder = path.toAbsolutePath().getParent();
-        if (Files.isDirectory(path) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw CommandFailure.usage("cannot write " + path + ": "
-                    + (Files.isDirectory(path)
-                            ? "it is a folder"
-                            : Files.isDirectory(folder)
-                                    ? "permission denied"
-                                    : "there is no folder " + folder)
-                    + "; name another file with --out");
-        }
-        boolean isOwn = Files.notExists(path)
-                || Files.isRegularFile(path) && Files.isWritable(path) && isResult(path);
+        OutFile.requireWritable("--out", path);
+        boolean isOwn = Files.notExists(path) || Files.isRegularFile(path) && isResult(path);
         if (!isOwn) {
             throw CommandFailure.usage(path + " is there already, and no result of this command;"
                     + " name another file with --out");

@@ -135,7 +135,9 @@ record Journal(Path path) {
         CommandFailure told =
                 CommandFailure.of("cannot write results to " + begun.orElse(store), failure);
         return begun.map(folder -> CommandFailure.usage(told.getMessage()
-                        + "; what was found is kept: make room, or name another --out, and go on with --resume "
+                        + "; what was found is kept: "
+                        + CommandFailure.remedy(failure, "name another --out")
+                        + ", and go on with --resume "
                         + folder))
                 .orElse(told);
     }

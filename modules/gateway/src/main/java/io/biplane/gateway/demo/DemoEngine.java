@@ -11,6 +11,7 @@ import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.live.DemoRequest;
 import io.biplane.testbed.live.LiveEngine;
 import io.biplane.testbed.live.ReplayView;
@@ -82,15 +83,14 @@ public final class DemoEngine implements LiveEngine {
 
     /** Before anything is begun or replaced. */
     private static void check(String flag, Path file, boolean mayBeReplaced) {
-        Path folder = file.toAbsolutePath().getParent();
         if (!mayBeReplaced) {
             throw new CannotServe(flag + " " + file
                     + " would replace something else; name a new file, or leave the flag out");
         }
-        if (!Files.isDirectory(folder) || !Files.isWritable(Files.exists(file) ? file : folder)) {
-            throw new CannotServe(flag + ": cannot write " + file
-                    + "; name a file in a folder that is there, and yours");
-        }
+        WholeFile.obstacle(file).ifPresent(why -> {
+            throw new CannotServe(
+                    flag + ": cannot write " + file + ": " + why + "; name another file");
+        });
     }
 
     /** A pipe does, and what an earlier demo has left. */

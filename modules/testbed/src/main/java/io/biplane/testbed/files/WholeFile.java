@@ -10,6 +10,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 
 /** Replaces a file so that a full disk, or the end of the process, leaves the old one. */
 public final class WholeFile {
@@ -20,6 +21,23 @@ public final class WholeFile {
     public interface Content {
         /** Writes all of it, the same each time; may close the writer. */
         void writeTo(Writer file) throws IOException;
+    }
+
+    /**
+     * Why the file cannot be written, such as {@code permission denied}; empty when nothing that
+     * can be known beforehand stands against it.
+     */
+    public static Optional<String> obstacle(Path file) {
+        if (Files.isDirectory(file)) {
+            return Optional.of("it is a folder");
+        }
+        Path folder = file.toAbsolutePath().getParent();
+        if (!Files.isDirectory(folder)) {
+            return Optional.of("there is no folder " + folder);
+        }
+        return Files.isWritable(Files.exists(file) ? file : folder)
+                ? Optional.empty()
+                : Optional.of("permission denied");
     }
 
     /** As {@link #write(Path, Content)}, of a text. */
