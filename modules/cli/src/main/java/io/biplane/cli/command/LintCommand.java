@@ -104,7 +104,7 @@ final class LintCommand implements Callable<Integer> {
     /** Only the choice that a seed draws is held against the cluster, so further seeds draw. */
     private ScenarioFile load(Path path) throws InvalidScenario {
         ScenarioFile file = scenarioFlags.load(path, environment);
-        int others = (file.text() + scenarioFlags.arguments()).contains("one_of") ? OTHER_SEEDS : 0;
+        int others = file.hasChoices() ? OTHER_SEEDS : 0;
         for (long seed = 1; seed <= others; seed++) {
             try {
                 file.scenarios(seed);

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A scenario file without mistakes, from which scenarios are made for any seed. */
 public final class ScenarioFile {
@@ -133,9 +134,8 @@ public final class ScenarioFile {
         // The file's own value of a compared key is in no variant. It is read all the same, but
         // the rest need not fit it.
         Tree own = Overlay.without(tree, ScenarioKeys.COMPARE.name());
-        List<Problem> ofOwn =
-                scenarioFile.read(new Variants.Of(Variant.ONLY, own)).problems();
-        ofOwn.stream()
+        ReadContext ofOwn = scenarioFile.read(new Variants.Of(Variant.ONLY, own));
+        ofOwn.problems().stream()
                 .filter(problem -> problem.kind() != Problem.Kind.MEANING
                         || own.has(problem.position())
                                 && variants.stream()
@@ -153,7 +153,9 @@ public final class ScenarioFile {
             }
         }
         if (!problems.isEmpty()) {
-            throw new InvalidScenario(ShortHorizon.advise(problems, overrides).stream()
+            List<ReadContext> all =
+                    Stream.concat(Stream.of(ofOwn), readings.stream()).toList();
+            throw new InvalidScenario(ShortHorizon.advise(problems, all, overrides).stream()
                     .sorted(Problem.IN_FILE_ORDER)
                     .toList());
         }
@@ -282,6 +284,11 @@ public final class ScenarioFile {
     /** What may surprise about the file, in file order. */
     public List<Note> notes() {
         return notes.stream().sorted(Note.IN_FILE_ORDER).toList();
+    }
+
+    /** Whether a seed draws among choices, by {@code one_of}. */
+    public boolean hasChoices() {
+        return variants.stream().map(this::read).anyMatch(ReadContext::hasChosen);
     }
 
     /** Whether all variants have the same numbers of nodes, whatever the seed. */

@@ -71,11 +71,11 @@ final class BudgetBinder {
                                 + " begins before the one in front of it has ended",
                         "write them in their order, without overlap");
             } else if (times.get(1) > horizonNanos) {
-                report(
+                context.reportShortHorizon(
                         position,
                         "the quiet window ends at " + DurationText.print(times.get(1))
                                 + ", after the horizon " + DurationText.print(horizonNanos),
-                        "horizon: " + DurationText.print(times.get(1)));
+                        times.get(1));
             } else {
                 windows.add(new Quiet(times.get(0), times.get(1), position));
                 lastNanos = times.get(1);

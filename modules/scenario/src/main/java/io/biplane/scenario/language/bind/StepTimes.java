@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * the doubt.
  */
 final class StepTimes {
+    /** What an advised horizon leaves for a cluster to recover in. Our choice. */
+    static final long SPARE_NANOS = 20_000_000_000L;
+
     private final List<TimelineStep> steps;
     private final long horizonNanos;
     private final boolean hasQuiet;
@@ -103,20 +106,22 @@ final class StepTimes {
         }
         boolean lastsOn =
                 over >= horizonNanos && first.forNanos().isEmpty() && firesAt(first) < horizonNanos;
-        context.report(
-                position,
-                Problem.Kind.MEANING,
-                DurationText.print(within.limitNanos()) + " after '" + within.step()
-                        + "' there is nothing left to measure: it "
-                        + (lastsOn
-                                ? "lasts until"
-                                : "is over at " + DurationText.print(over) + " or later, and")
-                        + " the horizon" + (lastsOn ? " " : " is ")
-                        + DurationText.print(horizonNanos),
-                lastsOn
-                        ? "give the step a 'for'"
-                        : "horizon: "
-                                + DurationText.print(over + within.limitNanos() + 20_000_000_000L));
+        String left = DurationText.print(within.limitNanos()) + " after '" + within.step()
+                + "' there is nothing left to measure: it ";
+        String horizon = DurationText.print(horizonNanos);
+        if (lastsOn) {
+            context.report(
+                    position,
+                    Problem.Kind.MEANING,
+                    left + "lasts until the horizon " + horizon,
+                    "give the step a 'for'");
+        } else {
+            context.reportShortHorizon(
+                    position,
+                    left + "is over at " + DurationText.print(over)
+                            + " or later, and the horizon is " + horizon,
+                    over + within.limitNanos() + SPARE_NANOS);
+        }
     }
 
     private static boolean isOverAtOnce(TimelineStep step) {

@@ -111,23 +111,20 @@ final class TimelineCheck {
         long atNanos = times.firesAt(step);
         long endNanos = endOf(step);
         boolean isFixed = step.trigger() instanceof StepTrigger.At;
-        if (atNanos >= horizonNanos) {
+        String horizon = "the horizon " + DurationText.print(horizonNanos);
+        String message = atNanos >= horizonNanos
+                ? "the step fires at " + DurationText.print(atNanos) + (isFixed ? "" : " or later")
+                        + ", not before " + horizon
+                : horizon + " is too short: the fault lasts until " + DurationText.print(endNanos);
+        Optional<TimelineStep> endless =
+                atNanos >= horizonNanos ? times.endlessBefore(step) : Optional.empty();
+        if (endless.isPresent()) {
             report(
                     step.position(),
-                    "the step fires at " + DurationText.print(atNanos)
-                            + (isFixed ? "" : " or later") + ", not before the horizon "
-                            + DurationText.print(horizonNanos),
-                    times.endlessBefore(step)
-                            .map(endless -> "'" + endless.id()
-                                    + "' lasts until the horizon; give it a 'for'")
-                            .orElse("horizon: " + DurationText.print(endNanos + 20_000_000_000L)));
+                    message,
+                    "'" + endless.get().id() + "' lasts until the horizon; give it a 'for'");
         } else {
-            report(
-                    step.position(),
-                    "the horizon " + DurationText.print(horizonNanos)
-                            + " is too short: the fault lasts until "
-                            + DurationText.print(endNanos),
-                    "horizon: " + DurationText.print(endNanos + 20_000_000_000L));
+            context.reportShortHorizon(step.position(), message, endNanos + StepTimes.SPARE_NANOS);
         }
     }
 

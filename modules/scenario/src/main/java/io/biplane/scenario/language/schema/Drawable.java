@@ -54,8 +54,7 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
         sequence.items().forEach(item -> type.read(item, context));
         return context.failures() > failuresBefore
                 ? broken
-                : sequence.items()
-                        .get(context.random(path).nextInt(sequence.items().size()));
+                : context.choose(path, sequence.items());
     }
 
     private Tree drawRange(Tree.Scalar scalar, String path, ReadContext context) {

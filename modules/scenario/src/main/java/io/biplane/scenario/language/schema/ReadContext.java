@@ -4,9 +4,13 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.Amounts;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,6 +23,8 @@ public final class ReadContext {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final List<SourcePosition> leftOut = new ArrayList<>();
+    private final Map<Problem, Long> horizonsNanos = new LinkedHashMap<>();
+    private boolean hasChosen;
 
     /**
      * Reads that failed, silent ones included; tells whether something below an object is broken.
@@ -33,6 +39,17 @@ public final class ReadContext {
     /** The stream of one place of the file. */
     public SimRandom random(String path) {
         return new SimRandom(seed, "scenario." + path);
+    }
+
+    /** One of the choices that a place of the file lists. */
+    public <T> T choose(String path, List<T> choices) {
+        hasChosen = true;
+        return choices.get(random(path).nextInt(choices.size()));
+    }
+
+    /** Whether another seed may {@linkplain #choose choose} what this reading has not seen. */
+    public boolean hasChosen() {
+        return hasChosen;
     }
 
     /** The seed that draws at present. */
@@ -66,6 +83,22 @@ public final class ReadContext {
     public <T> Optional<T> report(Problem problem) {
         problems.add(problem);
         return silently();
+    }
+
+    /** Reports a problem that a horizon of that length mends. */
+    public void reportShortHorizon(SourcePosition position, String message, long enoughNanos) {
+        Problem problem = new Problem(
+                position,
+                Problem.Kind.MEANING,
+                message,
+                Optional.of("horizon: " + Amounts.duration(enoughNanos)));
+        horizonsNanos.put(problem, enoughNanos);
+        report(problem);
+    }
+
+    /** Those problems, each with the horizon that would do, in nanoseconds. */
+    public Map<Problem, Long> horizonsNanos() {
+        return Collections.unmodifiableMap(horizonsNanos);
     }
 
     /** Notes what is no mistake and may surprise. */
