@@ -61,6 +61,23 @@ class AgentsPageTest {
         assertThat(paths(session.out())).containsAll(named(FIELD));
     }
 
+    @Test
+    void the_result_of_several_seeds_has_what_the_page_says() throws IOException {
+        Path file = Files.writeString(folder.resolve("small.yaml"), """
+                scenario: a bound that breaks
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5 } }
+                horizon: 1s
+                expect: { overall: { kv.max: < 1us } }
+                """);
+        Session session =
+                new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+        assertThat(session.run("run", file.toString(), "--seeds", "1..2", "--format", "json"))
+                .as(session.err())
+                .isEqualTo(1);
+        assertThat(paths(session.out())).contains("verdict", "not_passed[].replay");
+    }
+
     /** Every field as the page writes it: {@code variants[].checks[].outcome}. */
     private static TreeSet<String> paths(String json) throws IOException {
         TreeSet<String> paths = new TreeSet<>();

@@ -74,6 +74,13 @@ class TestFolderTest {
         assertThat(session.out()).contains("24.1", "linearizable(kv)").doesNotContain("25.2");
     }
 
+    @Test
+    void when_aCheckIsBroken_then_theEventsThatShowItAreListed() {
+        assertThat(run("check DIR")).as(session.err()).isEqualTo(1);
+        assertThat(session.out())
+                .containsPattern("(?s)history.jsonl:3 .* invoke read .*history.jsonl:4 .* ok read");
+    }
+
     /** The page's two operations, and the one other that it counts. */
     @Test
     void when_theHistoryIsCheckedAsThePageSays_then_theAnswerIsThePages() throws IOException {
@@ -81,14 +88,15 @@ class TestFolderTest {
                 .split("(?s)```\\nbiplane (?=check history)")[1]
                 .split("```\\n");
         Files.writeString(
-                folder.resolve("history.jsonl"), """
+                folder.resolve("history.jsonl"),
+                """
                 {"process":3,"type":"invoke","f":"write","value":[KEY,"3-3"],"time":540000000}
                 {"process":3,"type":"ok","f":"write","value":[KEY,"3-3"],"time":542868340}
                 {"process":4,"type":"invoke","f":"read","value":[KEY],"time":600000000}
                 {"process":4,"type":"ok","f":"read","value":[KEY,"3-3"],"time":601000000}
                 {"process":6,"type":"invoke","f":"read","value":[KEY],"time":1080000000}
                 {"process":6,"type":"ok","f":"read","value":[KEY],"time":1081166771}
-                """.replace("KEY", "-6268013896294600435"));
+                """.replace("KEY", "-6268013896294600435").replace("}", ",\"load\":\"kv\"}"));
 
         String[] command = blocks[0].strip().split(" ");
         command[1] = folder.resolve(command[1]).toString();

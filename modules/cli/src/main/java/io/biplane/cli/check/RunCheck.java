@@ -28,16 +28,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Judges a stored run by the checks of histories that its scenario asks for; prints nothing. */
 public final class RunCheck {
+    /** Of a witness; a final read has all rows. Our choice: the rest of a line. */
+    private static final int VALUE_LENGTH_MAX = 60;
+
     private RunCheck() {}
 
-    /** What one check said. */
-    public record Finding(String check, Outcome outcome, String detail) {}
+    /**
+     * What one check said.
+     *
+     * @param witnesses the events that show it, a line each, with their places in the history
+     */
+    public record Finding(String check, Outcome outcome, String detail, List<String> witnesses) {}
 
     /** What the checks of one variant said; none if its scenario asks for none. */
     public record Findings(String label, List<Finding> all) {}
@@ -79,10 +89,52 @@ public final class RunCheck {
                         ? LoadChecks.INTERRUPTED
                         : LoadChecks.demanded(
                                 check, LoadChecks.ofStored(check, load.get(), history, isStopped));
-                all.add(new Finding(check.label(), finding.outcome(), finding.detail()));
+                all.add(new Finding(
+                        check.label(),
+                        finding.outcome(),
+                        finding.detail(),
+                        witnesses(finding.witnesses(), history)));
             }
         }
         return new Findings(label, all);
+    }
+
+    private static List<String> witnesses(List<HistoryEvent> events, List<HistoryEvent> history) {
+        return events.stream()
+                .map(history::indexOf)
+                .filter(index -> index >= 0)
+                .flatMap(index ->
+                        Stream.concat(Stream.of(index), completion(index, history).stream()))
+                .distinct()
+                .sorted()
+                .map(index ->
+                        HistoryCheck.HISTORY + ":" + (index + 1) + "  " + words(history.get(index)))
+                .toList();
+    }
+
+    /** Where the operation ends that an event begins; a process has one at a time. */
+    private static Optional<Integer> completion(int index, List<HistoryEvent> history) {
+        HistoryEvent first = history.get(index);
+        return IntStream.range(index + 1, history.size())
+                .filter(later -> first.type() == HistoryEvent.Type.INVOKE
+                        && history.get(later).process() == first.process()
+                        && history.get(later).load().equals(first.load()))
+                .boxed()
+                .findFirst();
+    }
+
+    private static String words(HistoryEvent event) {
+        String value = String.valueOf(event.value());
+        return String.format(
+                Locale.ROOT,
+                "%.3fs  process %d %s %s %s",
+                event.atNanos() / 1e9,
+                event.process(),
+                event.type().word(),
+                event.f(),
+                value.length() > VALUE_LENGTH_MAX
+                        ? value.substring(0, VALUE_LENGTH_MAX) + "..."
+                        : value);
     }
 
     private static HistoryEvent event(Event event, long dueAtNanos) {

@@ -171,7 +171,9 @@ final class CheckCommand implements Callable<Integer> {
                 }
                 if (findings.all().isEmpty()) {
                     print(json(
-                            label, new RunCheck.Finding("", Outcome.UNKNOWN, RunCheck.NONE_ASKED)));
+                            label,
+                            new RunCheck.Finding(
+                                    "", Outcome.UNKNOWN, RunCheck.NONE_ASKED, List.of())));
                 }
                 continue;
             }
@@ -179,6 +181,7 @@ final class CheckCommand implements Callable<Integer> {
             for (RunCheck.Finding finding : findings.all()) {
                 print("    " + style.sign(finding.outcome()) + " " + style.plain(finding.check())
                         + "   " + style.plain(finding.detail()));
+                finding.witnesses().forEach(event -> print("        " + style.plain(event)));
                 codes.add(HistoryCheck.code(finding.outcome()));
             }
             if (findings.all().isEmpty()) {
