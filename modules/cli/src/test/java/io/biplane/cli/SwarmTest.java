@@ -922,4 +922,30 @@ class SwarmTest {
         assertThat(files("a").get("summary.json"))
                 .containsIgnoringWhitespaces("\"lease.acquired\": {\"during\": {\"kill\": 1}");
     }
+
+    @Test
+    void a_step_that_the_seed_of_the_mark_leaves_out_is_missed_beside_others_of_its_verb()
+            throws Exception {
+        String across = """
+                scenario: pauses on each side of the mark
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                horizon: 2s
+                timeline:
+                  - { every: 200ms, between: [10ms, 300ms], id: early, pause: n3, for: 50ms }
+                  - { every: 200ms, between: [100ms, 900ms], id: across, pause: n2, for: 50ms }
+                  - { at: 500ms, mark: still }
+                """;
+        Files.writeString(folder.resolve("small.yaml"), across);
+        Session alone = session("a");
+        assertThat(run(alone, "--seeds", "1", "--from", "still:2")).isEqualTo(3);
+        assertThat(files("a").get("results.jsonl")).contains("vacuous");
+        Files.writeString(
+                folder.resolve("small.yaml"),
+                across + "  - { at: 700ms, id: late, pause: n1, for: 50ms }\n");
+        Session beside = session("b");
+        assertThat(run(beside, "--seeds", "1", "--from", "still:2", "--floor=faults=1"))
+                .isEqualTo(3);
+        assertThat(beside.out()).contains("step across fired with no seed", "leaves it out");
+    }
 }

@@ -2,6 +2,7 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Found;
+import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.sim.Claims;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -111,6 +112,7 @@ final class Search {
 
     /** Runs them; throws when together they show less than the test is there for. */
     void run(ExtensionContext context) {
+        OrphanedSeeds.warn(plan.folders().corpus(), context);
         startedAt = System.nanoTime();
         List<TrialResult> all = results(context);
         long tookNanos = System.nanoTime() - startedAt;

@@ -6,6 +6,7 @@ import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.seeds.Corpus;
 import io.biplane.junit.seeds.Folders;
+import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.seeds.Setting;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.PartText;
@@ -300,7 +301,7 @@ record TestPlan(
 
     /** Seeds that failed once. */
     Corpus corpus() {
-        return new Corpus(folders.corpus().resolve(test.ofPackage() + ".seeds"));
+        return new Corpus(folders.corpus().resolve(test.ofPackage() + OrphanedSeeds.SUFFIX));
     }
 
     /** The file that is run. */

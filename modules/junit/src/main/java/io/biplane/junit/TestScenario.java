@@ -106,7 +106,7 @@ record TestScenario(
 
     /** Whether steps are left out by the seeds of a swarm, and by nobody else. */
     boolean onlySwarmOmits() {
-        return !swarmed.isEmpty() && swarmed.get(0).omitted().steps() == 0;
+        return !swarmed.isEmpty() && swarmed.get(0).omitted().steps().isEmpty();
     }
 
     /** Puts annotations together. */

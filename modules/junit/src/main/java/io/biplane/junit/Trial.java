@@ -250,7 +250,7 @@ final class Trial {
     private void claimSteps(Scenario scenario, VariantResult result, TestTrace trace) {
         String with = with(result.variant().label());
         // What a step waits for may be left out; if by a swarm, another seed has to have it.
-        boolean isOwed = scenario.omitted().steps() == 0 || plan.scenario().onlySwarmOmits();
+        boolean isOwed = scenario.omitted().steps().isEmpty() || plan.scenario().onlySwarmOmits();
         for (StepOutcome step : result.findings().steps()) {
             boolean hasFired = step.ending() != StepOutcome.Ending.NEVER_FIRED;
             if (!step.isDrawn() && (hasFired || isOwed)) {
@@ -269,7 +269,8 @@ final class Trial {
         trace.begun().stream()
                 .filter(step -> step.verb().facts().fault())
                 .forEach(step -> claims.add(
-                        "a fault of the test took effect" + with, tookEffect(step.id(), result)));
+                        "the test's " + step.verb().name() + " took effect" + with,
+                        tookEffect(step.id(), result)));
     }
 
     /** On one of its machines at least. */

@@ -211,6 +211,14 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Scenario(set = {"clusters.*.spare_nodes=1", "strict=false"})
+        void one_fault_of_nobody(Chaos chaos, SimClock clock) {
+            chaos.kill("n4");
+            chaos.pause("n3");
+            clock.run("100ms");
+        }
+
+        @BiplaneTest(seeds = 1)
         void stop_under_way(Chaos chaos, SimClock clock) {
             chaos.inject("stop: n2");
             clock.run("20ms");
@@ -484,7 +492,8 @@ class VerdictsTest {
             step_within_the_warm_up | the first step fired before the warm-up was over
             upgrade_behind_the_horizon | no client would meet 'upgrade_binary'
             never_answered        | there was an answer to judge step ask by
-            fault_of_nobody       | vacuous: with none of 1 seeds a fault of the test took effect
+            fault_of_nobody       | vacuous: with none of 1 seeds the test's kill took effect
+            one_fault_of_nobody   | vacuous: with none of 1 seeds the test's kill took effect
             stop_under_way        | strict fault-1: cut off
             times_of_nothing      | an operation of kv was due in the time that the test asks about
             times_of_refusals     | vacuous: with none of 1 seeds an operation of kv got or awaited an answer

@@ -47,10 +47,7 @@ public enum BuggifyPoint {
             "records.rewritten_early",
             0.25,
             "the file of a node's records is written anew, however short it is"),
-    SNAPSHOT_SMALL_PARTS(
-            "snapshot.small_parts",
-            0.5,
-            "a node, from its start on, sends Raft snapshots in parts of 1 KiB"),
+    SNAPSHOT_SMALL_PARTS("snapshot.small_parts", 0.5, "a Raft snapshot is sent in parts of 1 KiB"),
     SNAPSHOT_REFUSED("snapshot.refused", 0.2, "a node refuses a snapshot that is offered"),
 
     // Requests and routing

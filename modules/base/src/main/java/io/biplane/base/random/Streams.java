@@ -21,6 +21,11 @@ public final class Streams {
         return open.computeIfAbsent(name, key -> decisions.open(seed, key));
     }
 
+    /** The seed that draws at present. */
+    public long seed() {
+        return seed;
+    }
+
     /** From now on all streams draw what another seed gives, those that are open from its start. */
     public void reseed(long other) {
         seed = other;

@@ -331,6 +331,11 @@ public final class Simulation implements AutoCloseable {
         streams.reseed(other);
     }
 
+    /** The seed that draws at present: that of the last {@link #reseed}, if there was one. */
+    public long drawingSeed() {
+        return streams.seed();
+    }
+
     /** Whether machines are out of step: see {@link SimulationBuilder#drawnPhases}. */
     public boolean isDrawingPhases() {
         return drawingPhases;

@@ -1,7 +1,5 @@
 package io.biplane.kvserver.snapshot;
 
-import io.biplane.base.buggify.Buggify;
-import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.kv.Nanos;
 
@@ -41,10 +39,9 @@ public record SnapshotLimits(
     /** The limits under a node's timings. */
     static SnapshotLimits of(KvConfig config, long bytesPerSecond) {
         long patienceNanos = config.routing().sendTimeoutNanos();
-        boolean isSmall = Buggify.at(BuggifyPoint.SNAPSHOT_SMALL_PARTS);
         return new SnapshotLimits(
                 bytesPerSecond,
-                isSmall ? 1 << 10 : 256 << 10,
+                256 << 10,
                 4 << 20,
                 Math.min(Nanos.SECONDS, patienceNanos / 3),
                 patienceNanos,

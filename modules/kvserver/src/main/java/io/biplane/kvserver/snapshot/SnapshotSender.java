@@ -1,5 +1,7 @@
 package io.biplane.kvserver.snapshot;
 
+import io.biplane.base.buggify.Buggify;
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kv.identity.ProcessIds;
@@ -230,7 +232,9 @@ final class SnapshotSender {
         line.remove(order);
         TransferId id = new TransferId(ids.node(), ids.incarnation(), ids.nextNumber());
         Rate rate = freeRates.isEmpty() ? new Rate() : freeRates.pop();
-        Transfer transfer = new Transfer(id, order, limits.partBytes(), rate, nowNanos);
+        long partBytes =
+                Buggify.at(BuggifyPoint.SNAPSHOT_SMALL_PARTS) ? 1 << 10 : limits.partBytes();
+        Transfer transfer = new Transfer(id, order, partBytes, rate, nowNanos);
         underWay.add(transfer);
         offer(transfer, nowNanos);
     }

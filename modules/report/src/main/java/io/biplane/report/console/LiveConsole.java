@@ -110,11 +110,11 @@ public final class LiveConsole implements RunObserver {
     /** A run that is not what the file says has to say so. */
     private void omitted(RunHeader header) {
         for (Scenario scenario : header.scenarios()) {
-            if (scenario.omitted().steps() + scenario.omitted().expectations() > 0) {
+            if (scenario.omitted().steps().size() + scenario.omitted().expectations() > 0) {
                 String label = scenario.variant().label();
                 line(options.style()
                         .dim("# " + (label.isEmpty() ? "" : label + ": ")
-                                + scenario.omitted().steps() + " steps of the timeline and "
+                                + scenario.omitted().steps().size() + " steps of the timeline and "
                                 + scenario.omitted().expectations()
                                 + " expectations are left out"));
             }

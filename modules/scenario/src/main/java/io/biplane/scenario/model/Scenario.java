@@ -40,8 +40,12 @@ public record Scenario(
         timeline = List.copyOf(timeline);
     }
 
-    /** How many steps and expectations of the file are not part of this run. */
-    public record Omitted(int steps, int expectations) {}
+    /** The steps of the file that are not part of this run, and how many of its expectations. */
+    public record Omitted(List<TimelineStep> steps, int expectations) {
+        public Omitted {
+            steps = List.copyOf(steps);
+        }
+    }
 
     /** Its name: the file's, without folder and extension. */
     public String name() {

@@ -56,7 +56,7 @@ final class FaultsKeyTest {
         assertThat(steps(scenario))
                 .containsExactly("leave", "back", "again", "cut", "mend", "mend-all");
         assertThat(scenario.expectations().sometimes()).hasSize(1);
-        assertThat(scenario.omitted()).isEqualTo(new Scenario.Omitted(0, 0));
+        assertThat(scenario.omitted()).isEqualTo(new Scenario.Omitted(List.of(), 0));
     }
 
     @Test
@@ -65,7 +65,8 @@ final class FaultsKeyTest {
 
         assertThat(steps(scenario)).isEmpty();
         assertThat(bounds(scenario)).containsExactly("kv.errors = 0 before", "kv.errors = 0");
-        assertThat(scenario.omitted()).isEqualTo(new Scenario.Omitted(6, 4));
+        assertThat(scenario.omitted().steps()).hasSize(6);
+        assertThat(scenario.omitted().expectations()).isEqualTo(4);
     }
 
     /**
@@ -130,6 +131,6 @@ final class FaultsKeyTest {
 
         assertThat(steps(both.get(0))).containsExactly("m");
         assertThat(bounds(both.get(0))).singleElement().asString().contains("after m");
-        assertThat(both.get(1).omitted()).isEqualTo(new Scenario.Omitted(0, 0));
+        assertThat(both.get(1).omitted()).isEqualTo(new Scenario.Omitted(List.of(), 0));
     }
 }

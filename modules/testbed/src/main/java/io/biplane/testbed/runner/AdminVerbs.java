@@ -150,7 +150,8 @@ final class AdminVerbs {
     private boolean isRefused(AdminVerb.Decommission verb, List<Leaving> all, Firing firing) {
         // What a run omits may be the node that was to join, and less of a file is nothing worse.
         if (verb.checks() == AdminVerb.Decommission.Checks.SKIP
-                || verb.refusal().isEmpty() && world.scenario().omitted().steps() > 0) {
+                || verb.refusal().isEmpty()
+                        && !world.scenario().omitted().steps().isEmpty()) {
             return false;
         }
         Optional<String> refused = all.stream()

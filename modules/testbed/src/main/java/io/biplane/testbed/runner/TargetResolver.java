@@ -309,12 +309,12 @@ final class TargetResolver {
 
     /**
      * By machine, round and round; each seed begins at the next. So a few seeds have each follower,
-     * and all steps of one seed the same.
+     * and all steps of one seed the same. Seeds that share a past share their follower.
      */
     private Comparator<String> fromSeed(SimCluster cluster) {
         List<String> machines = names(cluster.machines());
-        return Comparator.comparingLong(name ->
-                Math.floorMod(machines.indexOf(name) + 1 - scenario.seed(), machines.size()));
+        return Comparator.comparingLong(name -> Math.floorMod(
+                machines.indexOf(name) + 1 - cluster.simulation().seed(), machines.size()));
     }
 
     private static Optional<String> running(SimCluster cluster, Optional<NodeId> node) {
@@ -423,12 +423,13 @@ final class TargetResolver {
          * next n. Each step has an order of its own. Source: Latin hypercube sampling.
          */
         private SimNode inTurn(List<SimNode> meant) {
-            long round = Math.floorDiv(scenario.seed() - 1, meant.size());
+            long seed = clusters.all().get(0).simulation().drawingSeed();
+            long round = Math.floorDiv(seed - 1, meant.size());
             return meant.stream()
                     .sorted(Comparator.comparingLong(
                             node -> new SimRandom(round, asker + "." + node.name()).nextLong()))
                     .toList()
-                    .get(Math.floorMod(scenario.seed() - 1, meant.size()));
+                    .get(Math.floorMod(seed - 1, meant.size()));
         }
 
         private long number(SimNode node) {

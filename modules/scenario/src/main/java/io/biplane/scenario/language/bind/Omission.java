@@ -18,6 +18,8 @@ import io.biplane.scenario.timeline.TimelineStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Leaves out of a timeline what the key {@code faults} does not name and what {@code omit} does,
@@ -172,8 +174,9 @@ final class Omission {
 
     /** How much of the file is no part of the run. */
     Scenario.Omitted omitted(Expectations written, Expectations left) {
+        Set<String> ids = new TreeSet<>(kept.stream().map(TimelineStep::id).toList());
         return new Scenario.Omitted(
-                all.size() - kept.size(),
+                all.stream().filter(step -> !ids.contains(step.id())).toList(),
                 written.sometimes().size()
                         - left.sometimes().size()
                         + written.thresholds().size()

@@ -47,7 +47,7 @@ public final class Windows {
 
     /** Whether the run would be compared with itself, and is no control that is meant to be. */
     boolean lacksSteps() {
-        return faults.isEmpty() && scenario.omitted().steps() == 0;
+        return faults.isEmpty() && scenario.omitted().steps().isEmpty();
     }
 
     /** The windows that a bound's scope means; empty when none of its steps fired. */

@@ -91,8 +91,8 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 fired(own).forEach((step, most) -> {
                     if (most != Reach.Firing.DONE) {
                         String how = most == Reach.Firing.NEVER ? " fired" : " took effect";
-                        missed.add(
-                                "faults: step " + step + how + " with no seed of " + file.path());
+                        missed.add("faults: step " + step + how + " with no seed of " + file.path()
+                                + (most == Reach.Firing.NEVER ? ofMark(own) : ""));
                     }
                 });
             }
@@ -104,13 +104,13 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             return missed;
         }
 
-        /** Of a swarm of one file; with a mark, of the steps that some seed had. */
+        /** Of a swarm of one file; before a mark, of the steps that its runs had. */
         private static Map<String, Reach.Firing> fired(Swarm swarm) {
             Map<String, Reach.Firing> fired = new TreeMap<>();
-            // What one seed has left out before a mark, all have.
-            swarm.files().get(0).header().scenarios().stream()
-                    .filter(written -> written.environment().fork().isEmpty())
-                    .forEach(written -> Reach.addFired(fired, written, step -> Reach.Firing.NEVER));
+            for (Scenario written : swarm.files().get(0).header().scenarios()) {
+                Reach.addFired(
+                        fired, written, TriedFaults.owed(written), step -> Reach.Firing.NEVER);
+            }
             swarm.runs()
                     .forEach(run -> run.reach()
                             .fired()

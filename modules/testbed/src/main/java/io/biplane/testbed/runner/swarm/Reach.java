@@ -169,7 +169,8 @@ public record Reach(
         for (VariantResult variant : result.variants()) {
             Set<String> begun = ids(variant.course().faults().stream());
             Set<String> effective = ids(effective(variant));
-            addFired(fired, scenarioOf(variant, result), step -> {
+            Scenario scenario = scenarioOf(variant, result);
+            addFired(fired, scenario, scenario.timeline().stream(), step -> {
                 if (!begun.contains(step.id())) {
                     return Firing.NEVER;
                 }
@@ -186,11 +187,13 @@ public record Reach(
     }
 
     static void addFired(
-            Map<String, Firing> fired, Scenario scenario, Function<TimelineStep, Firing> firing) {
+            Map<String, Firing> fired,
+            Scenario scenario,
+            Stream<TimelineStep> steps,
+            Function<TimelineStep, Firing> firing) {
         String label = scenario.variant().label();
         String with = label.isEmpty() ? "" : " with " + label;
-        scenario.timeline().stream()
-                .filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
+        steps.filter(step -> step.disturbs() || !scenario.budget().isSafetyOnly())
                 .forEach(step -> fired.merge(step.group() + with, firing.apply(step), Firing::or));
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Which faults the seeds of a swarm try. Those before the mark of {@code from} are the same for all
  * seeds, so they do not show that anything was tried. A file without faults behind its mark tries
- * the recovery from those before it, and these count.
+ * the recovery from those before it, and these count; not so a run that has only left them out.
  */
 final class TriedFaults {
     private TriedFaults() {}
@@ -20,25 +20,34 @@ final class TriedFaults {
         return scenario.environment()
                 .fork()
                 .map(Fork::atNanos)
-                .filter(mark -> faultsFrom(mark, scenario).findAny().isPresent())
+                .filter(mark -> written(scenario)
+                        .anyMatch(step -> step.disturbs() && earliestNanos(step, scenario) >= mark))
                 .orElse(0L);
     }
 
     /** The steps that are sure to count if they take effect. */
     static Stream<TimelineStep> faults(Scenario scenario) {
-        return faultsFrom(beginsAtNanos(scenario), scenario);
+        return from(beginsAtNanos(scenario), scenario).filter(TimelineStep::disturbs);
     }
 
-    private static Stream<TimelineStep> faultsFrom(long nanos, Scenario scenario) {
-        return scenario.timeline().stream()
-                .filter(step -> step.disturbs() && earliestNanos(step, scenario) >= nanos);
+    /** The steps that some seed has to have: what one has left out before a mark, all have. */
+    static Stream<TimelineStep> owed(Scenario scenario) {
+        return from(scenario.environment().fork().map(Fork::atNanos).orElse(0L), scenario);
+    }
+
+    private static Stream<TimelineStep> from(long nanos, Scenario scenario) {
+        return scenario.timeline().stream().filter(step -> earliestNanos(step, scenario) >= nanos);
+    }
+
+    private static Stream<TimelineStep> written(Scenario scenario) {
+        return Stream.concat(scenario.timeline().stream(), scenario.omitted().steps().stream());
     }
 
     /** No steps wait for each other: such a file is refused. */
     private static long earliestNanos(TimelineStep step, Scenario scenario) {
         if (step.trigger() instanceof StepTrigger.After after) {
             return after.delayNanos()
-                    + scenario.timeline().stream()
+                    + written(scenario)
                             .filter(other -> other.isCalled(after.stepId()))
                             .mapToLong(other -> earliestNanos(other, scenario)
                                     + other.forNanos().orElse(0))
