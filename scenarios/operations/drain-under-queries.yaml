@@ -29,9 +29,8 @@ compare: { clusters.east.virtualized: [true, false] }
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), span_counts(kv)]
   during going: { duration: < 5s }
-  during going with virtualized=true: { flow_refused: at least 10 }
   during going with virtualized=false: { flow_refused: 0 }
   overall: { kv.errors: 0, bank.errors: 0 }
   as_written:
     during going: { kv.read.max: < 100ms, bank.max: < 100ms, kv.span.p99: < 250ms, kv.span.max: < 250ms }
-    during going with virtualized=true: { kv.span.p99: "> 5x before" }
+    during going with virtualized=true: { flow_refused: at least 10, kv.span.p99: "> 5x before" }
