@@ -32,9 +32,12 @@ final class Elections {
         }
     }
 
-    /** When this replica would campaign; {@code Long.MAX_VALUE} if it would not. */
+    /**
+     * When this replica would campaign, or ask for its leader; {@code Long.MAX_VALUE} if it would
+     * not.
+     */
     long deadlineNanos() {
-        return mayCampaignByItself() || s.fortification.mustRelease()
+        return mayCampaignByItself() || s.fortification.mustRelease() || missesItsLeader()
                 ? s.electionDeadlineNanos
                 : Long.MAX_VALUE;
     }
@@ -49,8 +52,21 @@ final class Elections {
         if (mayCampaignByItself() && !hasUnappliedChange() && isWorthStanding()) {
             campaign(nowNanos);
         } else {
+            if (missesItsLeader()) {
+                s.quiescence.wakeVoters();
+            }
             s.roles.restartElectionTimer(nowNanos);
         }
+    }
+
+    /**
+     * After a start, with entries whose fate it has forgotten. Its promise keeps it from the
+     * campaign that would wake a leader which sleeps, as that knows it to have them all.
+     */
+    private boolean missesItsLeader() {
+        return s.leader.isNone()
+                && s.log.committedIndex() < s.log.lastIndex()
+                && s.fortification.isSupportingAnother();
     }
 
     private boolean mayCampaignByItself() {
