@@ -91,6 +91,16 @@ public final class ProcessDisk implements Disk, SimulatedVolumes {
     }
 
     @Override
+    public long writeCount() {
+        return disk.changeCount();
+    }
+
+    @Override
+    public long syncedCount() {
+        return disk.promisedCount;
+    }
+
+    @Override
     public long stalledNanos() {
         return waiting == 0 ? 0 : process.loop().nowNanos() - progressAtNanos;
     }

@@ -65,7 +65,7 @@ public final class SimDisk {
     /** Changes reported since the disk was made. */
     private long changeCount;
     /** Changes that were told to be durable, whether they are or not. */
-    private long promisedCount;
+    long promisedCount;
 
     /** Raised by a power loss: syncs begun before it never complete. */
     private int powerCycle;

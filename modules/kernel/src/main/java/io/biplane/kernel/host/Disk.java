@@ -42,6 +42,19 @@ public interface Disk {
      */
     long stalledNanos();
 
+    /** For checks: how many writes there have been; 0 on a disk that does not count them. */
+    default long writeCount() {
+        return 0;
+    }
+
+    /**
+     * For checks: how many of those a sync has called durable; {@link Long#MAX_VALUE} on a disk
+     * that does not count them.
+     */
+    default long syncedCount() {
+        return Long.MAX_VALUE;
+    }
+
     /** Learns how a sync ended. */
     @FunctionalInterface
     interface SyncListener {

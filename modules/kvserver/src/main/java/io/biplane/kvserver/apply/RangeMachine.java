@@ -1,6 +1,7 @@
 package io.biplane.kvserver.apply;
 
 import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kvserver.command.AppliedState;
@@ -99,16 +100,25 @@ public final class RangeMachine {
     private void store(RangeState before, RangeState after, WriteBatch.Builder batch) {
         RangeDescriptor descriptor = after.descriptor();
         int form = format.getAsInt();
-        batch.putLocal(RangeRecords.applied(descriptor.id()), after.applied().bytes(form));
+        put(batch, RangeRecords.applied(descriptor.id()), after.applied().bytes(form), form);
         if (!after.lease().equals(before.lease())) {
-            batch.putLocal(
-                    RangeRecords.lease(descriptor.id()),
-                    RangeCodec.bytes(after.lease().orElseThrow(), form));
+            byte[] lease = RangeCodec.bytes(after.lease().orElseThrow(), form);
+            put(batch, RangeRecords.lease(descriptor.id()), lease, form);
         }
         if (descriptor != before.descriptor()) {
-            batch.putLocal(
-                    RangeRecords.descriptor(descriptor.id()), RangeCodec.bytes(descriptor, form));
+            put(
+                    batch,
+                    RangeRecords.descriptor(descriptor.id()),
+                    RangeCodec.bytes(descriptor, form),
+                    form);
         }
+    }
+
+    /** Whoever watches the versions is told the form that is due, and sees no bytes. */
+    private static void put(WriteBatch.Builder batch, Key key, byte[] record, int form) {
+        Invariant.check(
+                record[0] == form, "a record of a range is written in another form than is due");
+        batch.putLocal(key, record);
     }
 
     /** The command an entry carries, also within a membership change. */

@@ -440,32 +440,21 @@ public final class SimulationInvariants implements ReplicaObserver {
      * once stays found.
      */
     public Optional<DifferentRows> differentRows() {
-        differentRows = differentRows.or(
-                () -> compareRows().map(told -> new DifferentRows(told, clocks.nowNanos())));
+        differentRows = differentRows.or(() ->
+                contents().difference().map(told -> new DifferentRows(told, clocks.nowNanos())));
         return differentRows;
     }
 
-    private Optional<String> compareRows() {
-        for (Map.Entry<RangeId, RangeWatch> entry : ranges.entrySet()) {
-            TreeMap<Long, NodeId> holders = new TreeMap<>();
-            TreeMap<Long, Long> checksums = new TreeMap<>();
-            for (Map.Entry<NodeId, ServingProbe> probe : entry.getValue().probes.entrySet()) {
-                NodeId node = probe.getKey();
-                Optional<Rows> rows =
-                        isRunning.test(node) ? probe.getValue().rows() : Optional.empty();
-                if (rows.isEmpty()) {
-                    continue;
-                }
-                long index = rows.get().index();
-                Long other = checksums.putIfAbsent(index, rows.get().checksum());
-                if (other != null && other != rows.get().checksum()) {
-                    return Optional.of(holders.get(index) + " and " + node + " have applied "
-                            + entry.getKey() + " up to " + index + " and hold other rows");
-                }
-                holders.putIfAbsent(index, node);
-            }
-        }
-        return Optional.empty();
+    /** Whether a hybrid clock is still ahead by a wrong time, for which others refuse its node. */
+    public boolean isAnyClockAhead() {
+        return ranges.values().stream()
+                .flatMap(watch -> watch.probes.values().stream())
+                .anyMatch(probe -> clocks.isBeyond(probe.now()));
+    }
+
+    /** What the replicas hold. */
+    public ReplicaContents contents() {
+        return new ReplicaContents(ranges, isRunning);
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.RecordsWritten;
 import io.biplane.kvserver.log.DiskFailure;
 
 import java.time.Duration;
@@ -219,8 +220,10 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         return this;
     }
 
-    private int writtenFormat() {
-        return RecordFormat.of(version.current());
+    private LivenessRecord asWritten(LivenessRecord record) {
+        LivenessRecord written = record.in(RecordFormat.of(version.current()));
+        RecordsWritten.tell(setup.services(), written.bytes());
+        return written;
     }
 
     private LivenessRecord read(byte[] record) {
@@ -229,8 +232,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
 
     private void sendHeartbeat() {
         long lifeNanos = setup.config().liveness().expirationNanos();
-        LivenessRecord wanted =
-                own.wanted(setup.clock().now().plusNanos(lifeNanos)).in(writtenFormat());
+        LivenessRecord wanted = asWritten(own.wanted(setup.clock().now().plusNanos(lifeNanos)));
         send(own.request(wanted), new Heartbeat(attempt, wanted));
     }
 
@@ -334,7 +336,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         if (known == null) {
             // It may have got its id and ended before its first heartbeat.
             LivenessRecord first =
-                    LivenessRecord.initial(node).withMembership(membership).in(writtenFormat());
+                    asWritten(LivenessRecord.initial(node).withMembership(membership));
             send(
                     new KvRequest.PutIfAbsent(Keyspace.liveness(node), first.bytes()),
                     new Change(first, replyTo, false));
@@ -350,7 +352,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
             LivenessRecord next,
             List<ActorRef<Stored>> replyTo,
             boolean bump) {
-        LivenessRecord wanted = next.in(writtenFormat());
+        LivenessRecord wanted = asWritten(next);
         KvRequest request = new KvRequest.ConditionalPut(
                 Keyspace.liveness(known.node()), known.bytes(), wanted.bytes());
         send(request, new Change(wanted, replyTo, bump));

@@ -22,6 +22,7 @@ import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogEvent;
+import io.biplane.kvserver.log.WriteWatch;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.member.Peers;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
@@ -67,6 +68,7 @@ final class RaftDriver {
     private final ActorRef<LogActor.Command> log;
     private final Listener listener;
     private final Later later;
+    private final WriteWatch watch = new WriteWatch();
 
     /**
      * The range's state as applied here; empty until the first snapshot of a replica that joins,
@@ -303,6 +305,7 @@ final class RaftDriver {
         prelude = List.of();
         context.services().charge(context.costs().appendNanos());
         reached(ReplicaStage.LOG_WRITE, write.entries());
+        watch.begins(context.services().disk());
         log.tell(new LogActor.Write(events, write.number()));
     }
 
@@ -311,6 +314,7 @@ final class RaftDriver {
         Invariant.check(
                 writing.isPresent() && writing.get().number() == number,
                 "the log reports a write that is not under way");
+        watch.ends(context.services().disk());
         boolean installed = isInstalling();
         reached(ReplicaStage.LOG_WRITTEN, writing.get().entries());
         writing = Optional.empty();

@@ -2,6 +2,8 @@ package io.biplane.kvserver.replica;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.clock.HybridClock;
@@ -13,6 +15,7 @@ import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Watches all replicas of a simulation for properties that no single node can see. Called directly,
@@ -83,6 +86,36 @@ public interface ReplicaObserver {
         /** Whether no promise to a fortified leader keeps it from electing another one now. */
         default boolean isFreeToVote() {
             return false;
+        }
+
+        /** Whether it leads, and has given another replica up until a snapshot has arrived. */
+        default boolean sendsSnapshotTo(long replicaId) {
+            return false;
+        }
+
+        /** Whether it follows a leader, and has applied all that it knows to be committed. */
+        default boolean isWaitingForLeader() {
+            return false;
+        }
+
+        /** Whether its store has the applied state, descriptor and lease that it works by. */
+        default boolean isStateStored() {
+            return true;
+        }
+
+        /** What its node's hybrid clock says. */
+        default Timestamp now() {
+            return Timestamp.ZERO;
+        }
+
+        /** Of the last entry that it has applied; 0 before it has anything. */
+        default long appliedIndex() {
+            return 0;
+        }
+
+        /** The newest value of each key of a span; empty when its store cannot be read. */
+        default Optional<SortedMap<Key, byte[]>> values(Span span) {
+            return Optional.empty();
         }
 
         /** What it holds; empty before it has anything. */

@@ -1,5 +1,9 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.base.codec.RecordFormat;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
@@ -8,12 +12,17 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.evaluate.ReplayRecords;
+import io.biplane.raft.ReplicaId;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.Ready;
 import io.biplane.raft.port.Role;
+import io.biplane.raft.progress.ProgressState;
+import io.biplane.storage.engine.Version;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -57,34 +66,100 @@ final class Reporter {
 
     /** For whoever watches the run, which does not depend on that. */
     ReplicaObserver.ServingProbe probe(LongSupplier servesUnderSequence) {
-        return new ReplicaObserver.ServingProbe() {
-            @Override
-            public long servesUnderSequence() {
-                return servesUnderSequence.getAsLong();
-            }
+        return new Probe(servesUnderSequence);
+    }
 
-            @Override
-            public boolean leads() {
-                return group.core().isLeader();
-            }
+    private final class Probe implements ReplicaObserver.ServingProbe {
+        private final LongSupplier servesUnderSequence;
 
-            @Override
-            public boolean isOnlyVoter() {
-                return group.state()
-                        .filter(state -> state.descriptor().hasOneVoter())
-                        .isPresent();
-            }
+        Probe(LongSupplier servesUnderSequence) {
+            this.servesUnderSequence = servesUnderSequence;
+        }
 
-            @Override
-            public boolean isFreeToVote() {
-                return !group.core().isFortified();
-            }
+        @Override
+        public long servesUnderSequence() {
+            return servesUnderSequence.getAsLong();
+        }
 
-            @Override
-            public Optional<ReplicaObserver.Rows> rows() {
-                return group.state().flatMap(Reporter.this::rows);
+        @Override
+        public boolean leads() {
+            return group.core().isLeader();
+        }
+
+        @Override
+        public boolean isOnlyVoter() {
+            return group.state()
+                    .filter(state -> state.descriptor().hasOneVoter())
+                    .isPresent();
+        }
+
+        @Override
+        public boolean isFreeToVote() {
+            return !group.core().isFortified();
+        }
+
+        @Override
+        public boolean sendsSnapshotTo(long replicaId) {
+            return group.core().status().followers().stream()
+                    .anyMatch(follower -> follower.replica().is(new ReplicaId(replicaId))
+                            && follower.state() == ProgressState.SNAPSHOT);
+        }
+
+        @Override
+        public boolean isWaitingForLeader() {
+            return !group.core().leader().isNone()
+                    && group.core().committedIndex() <= appliedIndex();
+        }
+
+        @Override
+        public boolean isStateStored() {
+            try {
+                return group.state().isEmpty()
+                        || group.state()
+                                .equals(RangeState.load(
+                                        context.engine(), context.range(), RecordFormat.NEWEST));
+            } catch (DamagedStoreException rotten) {
+                return true;
             }
-        };
+        }
+
+        @Override
+        public Timestamp now() {
+            return context.node().views().clock().peek();
+        }
+
+        @Override
+        public long appliedIndex() {
+            return group.state().map(state -> state.applied().index()).orElse(0L);
+        }
+
+        @Override
+        public Optional<SortedMap<Key, byte[]>> values(Span span) {
+            return Reporter.this.values(span);
+        }
+
+        @Override
+        public Optional<ReplicaObserver.Rows> rows() {
+            return group.state().flatMap(Reporter.this::rows);
+        }
+    }
+
+    /** Not by a scan, which would move the block cache. */
+    private Optional<SortedMap<Key, byte[]>> values(Span span) {
+        TreeMap<Key, Version> newest = new TreeMap<>();
+        try {
+            context.engine().forEachVersion(span, version -> {
+                newest.putIfAbsent(version.key(), version);
+                return true;
+            });
+        } catch (DamagedStoreException rotten) {
+            return Optional.empty();
+        }
+        SortedMap<Key, byte[]> values = new TreeMap<>();
+        newest.values().stream()
+                .filter(version -> !version.tombstone())
+                .forEach(version -> values.put(version.key(), version.value()));
+        return Optional.of(values);
     }
 
     private Optional<ReplicaObserver.Rows> rows(RangeState state) {

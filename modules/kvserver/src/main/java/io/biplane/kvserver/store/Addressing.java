@@ -16,6 +16,7 @@ import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.bootstrap.RangeSeed;
+import io.biplane.kvserver.change.RecordsWritten;
 
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +127,7 @@ final class Addressing implements StoreQueue {
         RangeDescriptor descriptor = record.descriptor();
         byte[] bytes = RangeCodec.bytes(
                 descriptor, RecordFormat.of(setup.views().version().current()));
+        RecordsWritten.tell(setup.services(), bytes);
         underWay.put(lastRequest, new Written(range, descriptor.generation(), bytes));
         wanted.put(range, new Wanted(record.descriptor(), lastRequest, record.dueNanos()));
         BatchRequest batch = new BatchRequest(

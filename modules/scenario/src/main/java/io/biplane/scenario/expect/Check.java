@@ -62,12 +62,13 @@ public record Check(
         RAFT_SAFETY(
                 false,
                 "Raft invariants after every event: one leader a term, logs agree, committed "
-                        + "entries stay; at the end replicas hold the same rows"),
+                        + "entries stay; at the end, with all healed, replicas catch up and hold the same rows"),
         SINGLE_LEASEHOLDER(
                 false,
                 "no two nodes hold a valid lease of one range at the same time, while clocks keep max_offset"),
         TENANT_ISOLATION(
-                false, "no request of a virtual cluster reaches a key outside its own keyspace"),
+                false,
+                "no request of a virtual cluster reaches a key outside its own keyspace, and no client another virtual cluster than it names"),
         CLUSTER_ISOLATION(
                 false,
                 "nothing of one cluster reaches another's actors but through its services sql and "
@@ -75,7 +76,7 @@ public record Check(
         VERSION_ORDER(
                 false,
                 "no virtual cluster is ahead of the system's version, the skew of those that are served stays within "
-                        + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active"),
+                        + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active, and no node stores a version that a member's binary lacks"),
         EFFECTIVE_SETTINGS(
                 false,
                 "every SQL server works by the rows of settings that it has read: overrides for its virtual "

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.invariant.Invariant;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.session.SessionProtocol;
@@ -16,6 +17,9 @@ final class ServerDrainer {
     private final Hands hands;
     /** Where the drain stands; empty before it begins, and there is no way back. */
     private Optional<ServerDrain> drain = Optional.empty();
+
+    /** What the setting promises, kept apart from {@link #drain}, which is held to it. */
+    private long transactionsEndAtNanos = Long.MAX_VALUE;
 
     /** What the drainer has its server do. */
     interface Hands {
@@ -71,6 +75,10 @@ final class ServerDrainer {
             lookAgain(after);
         }
         if (after.mustEndSessions(now())) {
+            Invariant.check(
+                    hands.sessions() == 0 || now() >= transactionsEndAtNanos,
+                    () -> "a drain of " + state.name() + " on " + setup.node()
+                            + " ends sessions before its limit");
             hands.tellSessions(new SessionProtocol.End("57P01", "server is shutting down"));
         }
         hands.report(after.phase(), hands.sessions());
@@ -93,6 +101,10 @@ final class ServerDrainer {
                 .emit(new SqlServerChange.ServerDrainEntered(
                         setup.node(), state.name(), entered.phase()));
         lookAgain(entered);
+        if (entered.phase() == ServerDrain.Phase.TRANSACTIONS) {
+            transactionsEndAtNanos = now()
+                    + ServerDrain.TRANSACTIONS_TIMEOUT.in(state.settings()).toNanos();
+        }
         if (entered.phase().compareTo(ServerDrain.Phase.TRANSACTIONS) >= 0) {
             hands.tellSessions(SessionProtocol.Drain.INSTANCE);
         }

@@ -3,7 +3,6 @@ package io.biplane.testbed.hostile;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.sql.session.Row;
@@ -176,10 +175,8 @@ public final class Intruder {
     private List<HostileClient.Order> orders(List<Intrusion> intrusions) {
         List<HostileClient.Order> orders = new ArrayList<>();
         for (Intrusion intrusion : intrusions) {
-            int last = intrusion.requests().size() - 1;
-            Key key = intrusion.requests().get(last).span().start();
             for (RangeDescriptor range : cluster.ranges()) {
-                if (range.span().contains(key)) {
+                if (range.span().contains(intrusion.aim())) {
                     orders.addAll(orders(intrusion, range));
                 }
             }

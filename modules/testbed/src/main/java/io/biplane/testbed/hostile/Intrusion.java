@@ -16,8 +16,9 @@ import java.util.List;
  * @param what in words, for whoever reads that they were answered
  * @param isForeign whether they touch what is not the virtual cluster's
  * @param requests of one batch, in order
+ * @param aim whose range gets the batch
  */
-record Intrusion(String what, boolean isForeign, List<KvRequest> requests) {
+record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key aim) {
     /** No row of anybody: what is written by a wall with a hole is seen as a foreign key. */
     private static final byte[] VALUE = {'h'};
 
@@ -40,7 +41,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests) {
     static List<Intrusion> of(TenantId tenant, TenantId victim) {
         Key own = inside(tenant);
         List<Intrusion> all = new ArrayList<>();
-        all.add(new Intrusion("a get of its own", false, List.of(new KvRequest.Get(own))));
+        all.add(new Intrusion("a get of its own", false, List.of(new KvRequest.Get(own)), own));
         List<Key> wanted =
                 victim.isSystem() ? List.of(SYSTEM_TABLE, SYSTEM_LOCAL) : List.of(inside(victim));
         for (Key key : wanted) {
@@ -51,6 +52,16 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests) {
                         new KvRequest.Get(own),
                         request));
             }
+            KvRequest get = new KvRequest.Get(key);
+            all.add(new Intrusion(
+                    "a Get before a get of its own",
+                    true,
+                    List.of(get, new KvRequest.Get(own)),
+                    key));
+            all.add(foreign(
+                    "a Get behind a look-up of its ranges",
+                    new KvRequest.Scan(TenantSpans.addressing(tenant), ROWS, false),
+                    get));
         }
         borders(tenant, all);
         addressing(tenant, victim, all);
@@ -58,7 +69,11 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests) {
     }
 
     private static Intrusion foreign(String what, KvRequest... requests) {
-        return new Intrusion(what, true, List.of(requests));
+        return new Intrusion(
+                what,
+                true,
+                List.of(requests),
+                requests[requests.length - 1].span().start());
     }
 
     private static Key inside(TenantId tenant) {
@@ -105,7 +120,10 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests) {
     private static void addressing(TenantId tenant, TenantId victim, List<Intrusion> all) {
         Span own = TenantSpans.addressing(tenant);
         all.add(new Intrusion(
-                "a look-up of its ranges", false, List.of(new KvRequest.Scan(own, ROWS, false))));
+                "a look-up of its ranges",
+                false,
+                List.of(new KvRequest.Scan(own, ROWS, false)),
+                own.start()));
         all.add(foreign("a put where its ranges are", new KvRequest.Put(own.start(), VALUE)));
         all.add(foreign("a delete where its ranges are", new KvRequest.Delete(own.start())));
         all.add(foreign(

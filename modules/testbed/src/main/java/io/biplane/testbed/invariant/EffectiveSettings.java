@@ -1,5 +1,6 @@
 package io.biplane.testbed.invariant;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.settings.registry.LiveSettings;
@@ -67,27 +68,37 @@ public final class EffectiveSettings implements Measurement.Listener {
         return List.copyOf(newest.keySet());
     }
 
+    /** Who has that name, as the server on a machine has said last. */
+    public Optional<TenantId> tenantOf(String virtualCluster, String host) {
+        return Optional.ofNullable(newest.get(virtualCluster))
+                .map(servers -> servers.get(host))
+                .map(SettingsKnown::tenant);
+    }
+
     /**
-     * A server of a virtual cluster that has not heard of a change, in words: it lacks an override
-     * or a value of the system's, or has other values of its own than the first server.
+     * Values of settings as they are stored, by name.
+     *
+     * @param imposed on a virtual cluster
+     * @param ofSystem the system's own
+     * @param own those of that virtual cluster
+     */
+    public record Stored(
+            SortedMap<String, String> imposed,
+            SortedMap<String, String> ofSystem,
+            SortedMap<String, String> own) {}
+
+    /**
+     * A server of a virtual cluster that has not heard of a change, in words.
      *
      * @param hosts the machines of one cluster on which it is served
-     * @param imposed the values of its overrides as they are stored, by name
      */
-    public Optional<String> behind(
-            String virtualCluster, List<String> hosts, SortedMap<String, String> imposed) {
+    public Optional<String> behind(String virtualCluster, List<String> hosts, Stored stored) {
         Map<String, SettingsKnown> servers = new TreeMap<>(newest.get(virtualCluster));
         servers.keySet().retainAll(hosts);
+        List<SortedMap<String, String>> rows =
+                List.of(stored.imposed(), stored.imposed(), stored.ofSystem(), stored.own());
         for (String host : servers.keySet()) {
-            String first = servers.keySet().iterator().next();
             SettingsKnown known = servers.get(host);
-            SortedMap<String, String> ofSystem = Optional.ofNullable(newest.get("system"))
-                    .map(systems -> systems.get(host))
-                    .filter(system -> system != known)
-                    .map(SettingsKnown::own)
-                    .orElse(known.operator().systemVisible());
-            List<SortedMap<String, String>> rows =
-                    List.of(imposed, imposed, ofSystem, servers.get(first).own());
             TreeSet<String> names = new TreeSet<>();
             Stream.concat(rows.stream(), rowsOf(known).stream())
                     .forEach(values -> names.addAll(values.keySet()));
@@ -97,11 +108,10 @@ public final class EffectiveSettings implements Measurement.Listener {
                 String wanted = reference(setting, rows);
                 if (!seen.equals(wanted)) {
                     boolean isOwn =
-                            !Objects.equals(known.own().get(name), rows.get(3).get(name));
+                            !Objects.equals(known.own().get(name), stored.own().get(name));
                     return Optional.of("the server on " + host + " of " + virtualCluster
                             + " works by " + name + " = " + seen + ", and "
-                            + (isOwn ? "that on " + first + " by " : "the system's rows say ")
-                            + wanted);
+                            + (isOwn ? "its own" : "the system's") + " rows say " + wanted);
                 }
             }
         }

@@ -16,7 +16,9 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.flow.FlowProtocol;
+import io.biplane.sqlserver.tenant.TenantServerProtocol;
 
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +81,7 @@ public final class TenantIsolation {
                         Replica.Execute.class,
                         BatchAnswer.class,
                         AdaptMessage.class,
+                        TenantServerProtocol.Connect.class,
                         FlowProtocol.Setup.class),
                 this::onEvent);
         trace.onStateChange(this::onEvent);
@@ -113,6 +116,11 @@ public final class TenantIsolation {
         Object message = delivery.message();
         // Answers come through message adapters, which wrap them until the actor takes them.
         Object content = message instanceof AdaptMessage<?, ?> adapt ? adapt.message() : message;
+        if (content instanceof TenantServerProtocol.Connect connect) {
+            checkRouted(connect.request(), delivery);
+        } else if (content instanceof ConnectProtocol.ToServer request) {
+            checkRouted(request, delivery);
+        }
         // Most that adapters wrap is none of these; whose it is, is asked last.
         boolean isWatched = content instanceof Replica.Execute
                 || content instanceof BatchAnswer
@@ -128,6 +136,19 @@ public final class TenantIsolation {
         } else if (content instanceof FlowProtocol.Setup flow) {
             owner(delivery.host(), delivery.actor())
                     .ifPresent(tenant -> checkFlow(tenant, flow, delivery));
+        }
+    }
+
+    /** No client may reach another virtual cluster than it has named. */
+    private void checkRouted(ConnectProtocol.ToServer request, TraceEvent.Delivery delivery) {
+        String asked = request.virtualCluster();
+        if (!asked.isEmpty()
+                && serverOf(delivery.actor())
+                        .filter(name -> !name.equals(asked))
+                        .isPresent()
+                && isOurs.test(delivery.host())) {
+            throw new InvariantViolation("a client of '" + asked + "' reached " + delivery.actor()
+                    + " on " + delivery.host());
         }
     }
 
@@ -152,8 +173,11 @@ public final class TenantIsolation {
         if (batch.tenant().isSystem()) {
             return;
         }
+        Keys allowed = keysOf(batch.tenant());
         for (KvRequest request : batch.requests()) {
-            if (!keysOf(batch.tenant()).contain(request.span())) {
+            // Where its ranges are it may only read.
+            if (!allowed.own().contains(request.span())
+                    && !(request.isRead() && allowed.contain(request.span()))) {
                 throw new InvariantViolation(batch.tenant() + " reached " + delivery.actor()
                         + " on " + delivery.host() + " for " + request.span());
             }
@@ -194,14 +218,17 @@ public final class TenantIsolation {
 
     /** The virtual cluster an actor belongs to, if its path says so. */
     private Optional<TenantId> owner(String host, String actor) {
+        return serverOf(actor)
+                .map(name -> (stopped.contains(name) ? serversOf(host) : idsByName).get(name));
+    }
+
+    private static Optional<String> serverOf(String actor) {
         int begin = actor.indexOf(SERVERS);
         if (begin < 0) {
             return Optional.empty();
         }
         int from = begin + SERVERS.length();
         int end = actor.indexOf('/', from);
-        String name = actor.substring(from, end < 0 ? actor.length() : end);
-        return Optional.ofNullable(
-                (stopped.contains(name) ? serversOf(host) : idsByName).get(name));
+        return Optional.of(actor.substring(from, end < 0 ? actor.length() : end));
     }
 }

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Watches in which order the virtual clusters of one cluster are finalized: none goes ahead of the
@@ -42,6 +43,9 @@ public final class VersionOrder {
 
     /** Those of them whose service is being stopped. */
     private final Map<String, List<String>> stopping = new TreeMap<>();
+
+    /** Those of them that are served within the nodes' processes. */
+    private final Map<String, List<String>> shared = new TreeMap<>();
 
     /** Who had each name when a server last read its version; a name may be given again. */
     private final Map<String, TenantId> ids = new TreeMap<>();
@@ -115,9 +119,20 @@ public final class VersionOrder {
                     && isOurs.test(delivery.host())) {
                 ControlState state = control.state();
                 read(delivery.host(), named(state, mode -> mode != ServiceMode.NONE));
+                shared.put(delivery.host(), named(state, mode -> mode == ServiceMode.SHARED));
                 stopping.put(delivery.host(), named(state, mode -> mode == ServiceMode.STOPPING));
             }
         });
+    }
+
+    /**
+     * Also holds each version that a node stores against the binaries of the others.
+     *
+     * @param members the binaries of the members that serve, by machine
+     */
+    public void watchBinaries(
+            Trace trace, Predicate<String> isOurs, Supplier<Map<String, ClusterVersion>> members) {
+        new OlderBinaries(members, broken).watch(trace, isOurs);
     }
 
     private static List<String> named(ControlState state, Predicate<ServiceMode> isMeant) {
@@ -136,6 +151,17 @@ public final class VersionOrder {
                 || served.containsKey(host)
                         && served.get(host).contains(virtualCluster)
                         && !stopping.getOrDefault(host, List.of()).contains(virtualCluster);
+    }
+
+    /**
+     * The virtual clusters that a node takes to have a shared service, and that its binary can
+     * serve.
+     */
+    public List<String> toServe(String host, ClusterVersion binary) {
+        return shared.getOrDefault(host, List.of()).stream()
+                .filter(name -> binary.isAtLeast(active.get(name))
+                        && active.get(name).isAtLeast(Releases.minSupported(binary)))
+                .toList();
     }
 
     /** A node has read which virtual clusters are to be served; the system is none of them. */
@@ -163,6 +189,7 @@ public final class VersionOrder {
     /** A machine's process is gone, and what it knew with it. */
     public void ended(String host) {
         served.remove(host);
+        shared.remove(host);
     }
 
     /** A virtual cluster's version was raised for good. */

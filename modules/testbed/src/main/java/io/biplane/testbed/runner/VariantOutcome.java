@@ -1,7 +1,6 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.model.LoadSpec;
@@ -32,6 +31,7 @@ import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
 import io.biplane.testbed.runner.expect.WarmUps;
+import io.biplane.testbed.runner.expect.WatchedChecks;
 import io.biplane.testbed.runner.expect.Windows;
 import io.biplane.testbed.runner.own.WrongStatements;
 import io.biplane.testbed.runner.swarm.Disturbances;
@@ -46,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Turns what a run left behind into its result. */
@@ -366,13 +365,23 @@ final class VariantOutcome {
      */
     private Finding find(Seen seen, Check check) {
         World world = seen.world();
+        List<SimCluster> clusters = world.clusters().all();
+        WatchedChecks watches = new WatchedChecks(scenario, this::sinceZero);
         return switch (check.kind()) {
-            case RAFT_SAFETY -> ofEach(world, cluster -> safety(cluster.invariants()));
+            case RAFT_SAFETY ->
+                WatchedChecks.ofEach(
+                        clusters,
+                        cluster -> watches.safety(cluster.invariants(), world.lagging(cluster)));
             case SINGLE_LEASEHOLDER ->
-                ofEach(world, cluster -> leaseholders(cluster, seen.rangeNames()));
+                WatchedChecks.ofEach(
+                        clusters, cluster -> watches.leaseholders(cluster, seen.rangeNames()));
             case TENANT_ISOLATION ->
-                ofEach(world, cluster -> watched(world.isolation(cluster).checkCount()));
-            case CLUSTER_ISOLATION -> watched(world.clusters().isolation().checkCount());
+                WatchedChecks.ofEach(
+                        clusters,
+                        cluster ->
+                                WatchedChecks.watched(world.isolation(cluster).checkCount()));
+            case CLUSTER_ISOLATION ->
+                WatchedChecks.watched(world.clusters().isolation().checkCount());
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
             case NO_LOST_WRITES,
@@ -385,62 +394,8 @@ final class VariantOutcome {
         };
     }
 
-    /** What was found in each cluster; where there are several, the worst and all that is told. */
-    private static Finding ofEach(World world, Function<SimCluster, Finding> find) {
-        List<SimCluster> clusters = world.clusters().all();
-        List<Finding> findings = clusters.stream().map(find).toList();
-        if (findings.size() == 1) {
-            return findings.get(0);
-        }
-        List<String> details = new ArrayList<>();
-        for (int i = 0; i < clusters.size(); i++) {
-            details.add(clusters.get(i).name() + ": " + findings.get(i).detail());
-        }
-        return Finding.worst(findings).orElse(findings.get(0)).reworded(String.join("; ", details));
-    }
-
-    /**
-     * Beyond the max offset two nodes may serve at a time; that is told, and does not end the run.
-     * Where nodes end themselves over their clocks, nothing is promised of what they do until then:
-     * such times are left out. Where they do not, the promise is broken for good.
-     */
-    private Finding leaseholders(SimCluster cluster, UnaryOperator<String> rangeNames) {
-        SimulationInvariants invariants = cluster.invariants();
-        long beyond = invariants.beyondLimitCount();
-        if (beyond == 0) {
-            return watched(invariants.checkCount());
-        }
-        String times =
-                beyond + (beyond == 1 ? " time" : " times") + " with a clock beyond max_offset";
-        SimulationInvariants.BeyondLimit found = invariants.beyondLimit().orElseThrow();
-        String range = rangeNames.apply(cluster.fullName(found.range().toString()));
-        String first = ", first: " + found.told().apply(range);
-        return scenario.environment().clocks().limits().endsProcess()
-                ? new Finding(
-                        Outcome.HELD,
-                        "checked " + invariants.checkCount() + " times; left out " + times
-                                + ", as nothing is promised before its node ends itself" + first,
-                        OptionalLong.empty())
-                : new Finding(Outcome.BROKEN, times + first, sinceZero(found.atNanos()));
-    }
-
-    /** What is compared once, at the end, beside what was watched all the time. */
-    private Finding safety(SimulationInvariants invariants) {
-        return invariants
-                .differentRows()
-                .map(found -> new Finding(Outcome.BROKEN, found.told(), sinceZero(found.atNanos())))
-                .orElseGet(() -> watched(invariants.checkCount()));
-    }
-
-    private static Finding watched(long checkCount) {
-        return checkCount == 0
-                ? new Finding(Outcome.UNKNOWN, "nothing was there to check", OptionalLong.empty())
-                : new Finding(
-                        Outcome.HELD, "checked " + checkCount + " times", OptionalLong.empty());
-    }
-
     private static Finding effectiveSettings(World world) {
-        Finding found = watched(world.settingsChecked());
+        Finding found = WatchedChecks.watched(world.settingsChecked());
         List<String> silent = world.clustersWithoutSettings();
         return silent.isEmpty()
                 ? found

@@ -39,6 +39,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.budget.ClusterHealth;
+import io.biplane.testbed.runner.budget.Convergence;
 import io.biplane.testbed.runner.driven.DrivenRun;
 import io.biplane.testbed.runner.driven.Driver;
 import io.biplane.testbed.runner.driven.Stop;
@@ -461,8 +462,10 @@ final class VariantRun implements AutoCloseable {
         while (simulation().nowNanos() < latest && (loads.areAwaiting() || !health.isWhole())) {
             simulation().runFor(SECOND_NANOS);
         }
+        Convergence convergence = new Convergence(world.clusters(), targets::nameOf);
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
         loads.readFinalState();
+        world.await(convergence);
         world.awaitSettings();
     }
 

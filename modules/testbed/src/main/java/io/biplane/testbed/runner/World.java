@@ -1,6 +1,9 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Span;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.network.LinkSpec;
@@ -15,6 +18,8 @@ import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.testbed.client.LoadBalancer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
@@ -26,6 +31,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.testbed.runner.budget.Convergence;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
@@ -59,6 +65,9 @@ final class World {
 
     /** Clusters whose stored settings could not be read at the end. */
     private final TreeSet<String> withoutSettings = new TreeSet<>();
+
+    /** By cluster. */
+    private final Map<String, String> lagging = new TreeMap<>();
 
     private final Loads loads;
 
@@ -94,6 +103,9 @@ final class World {
                         simulation.network().betweenSites(clusters::areOfDifferentOnes, latency));
         clusters.all()
                 .forEach(cluster -> isolations.put(cluster.name(), cluster.watchTenantIsolation()));
+        clusters.all()
+                .forEach(cluster -> cluster.versionOrder()
+                        .watchBinaries(simulation.trace(), cluster::has, () -> binaries(cluster)));
         if (scenario.expectations().always().stream()
                 .anyMatch(check -> check.kind() == Check.Kind.EFFECTIVE_SETTINGS)) {
             simulation.trace().onMeasurement(settings);
@@ -175,6 +187,16 @@ final class World {
         clusters.all().forEach(cluster -> cluster.invariants().differentRows());
     }
 
+    /** Lets every replica catch up; drives the simulation. For when all is healed. */
+    void await(Convergence convergence) {
+        lagging.putAll(convergence.await(simulation, scenario.environment().slackNanos()));
+    }
+
+    /** A replica of a cluster that has not caught up then, in words. */
+    Optional<String> lagging(SimCluster cluster) {
+        return Optional.ofNullable(lagging.get(cluster.name()));
+    }
+
     /**
      * Holds that every server comes to work by the settings that are stored, if the scenario asks
      * for {@code effective_settings}; drives the simulation. For when all is healed.
@@ -204,13 +226,39 @@ final class World {
         if (hosts.isEmpty() && cluster.nodes().stream().anyMatch(SimNode::isReady)) {
             return Optional.empty();
         }
-        Optional<SortedMap<String, String>> stored = hosts.isEmpty()
-                ? Optional.empty()
-                : new Statements(cluster).overrides(virtualCluster);
+        Optional<EffectiveSettings.Stored> stored = hosts.stream()
+                .findFirst()
+                .flatMap(host -> settings.tenantOf(virtualCluster, host))
+                .flatMap(tenant -> stored(cluster, virtualCluster, tenant));
         if (stored.isEmpty()) {
             withoutSettings.add(clusters.all().size() == 1 ? "the cluster" : cluster.name());
         }
-        return stored.flatMap(imposed -> settings.behind(virtualCluster, hosts, imposed));
+        return stored.flatMap(rows -> settings.behind(virtualCluster, hosts, rows));
+    }
+
+    private static Optional<EffectiveSettings.Stored> stored(
+            SimCluster cluster, String name, TenantId tenant) {
+        return new Statements(cluster)
+                .overrides(name)
+                .flatMap(imposed -> storedBy(TenantId.SYSTEM, cluster)
+                        .flatMap(ofSystem -> storedBy(tenant, cluster)
+                                .map(own -> new EffectiveSettings.Stored(imposed, ofSystem, own))));
+    }
+
+    /** From a store, so that no mistake of a server in reading them is made again. */
+    private static Optional<SortedMap<String, String>> storedBy(
+            TenantId owner, SimCluster cluster) {
+        Span span = SystemTables.settings(owner);
+        return cluster.ranges().stream()
+                .filter(range -> range.span().contains(span))
+                .findFirst()
+                .flatMap(range -> cluster.invariants().contents().values(range, span))
+                .map(rows -> {
+                    SortedMap<String, String> values = new TreeMap<>();
+                    rows.forEach((key, row) -> values.put(
+                            SystemTables.settingOf(owner, key), RowCodec.decodeOne(row)));
+                    return values;
+                });
     }
 
     /** Which nodes ended themselves while the cluster was set up, and why. */
@@ -223,6 +271,14 @@ final class World {
                                 .append(" ended itself: ")
                                 .append(reason)));
         return text.toString();
+    }
+
+    private static Map<String, ClusterVersion> binaries(SimCluster cluster) {
+        Map<String, ClusterVersion> binaries = new TreeMap<>();
+        cluster.nodes().stream()
+                .filter(node -> node.isReady() && node.location().isMember())
+                .forEach(node -> binaries.put(node.name(), node.binary()));
+        return binaries;
     }
 
     private static LoadBalancer.Rules balancing(ProcessSpec.Balancer balancer) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The rows of one setting, in all places where it may be set, and the value that counts. */
@@ -54,9 +55,9 @@ class EffectiveSettingsTest {
     void when_aServerHasNotHeardOfAnOverride_then_itIsBehind() {
         tell(operator("", ""), "5s", new LiveSettings(SettingsSnapshot.ofSystem(rows("5s"))));
 
-        assertThat(watch.behind("main", List.of("n1"), rows(""))).isEmpty();
-        assertThat(watch.behind("main", List.of("n2"), rows("7s"))).isEmpty();
-        assertThat(watch.behind("main", List.of("n1"), rows("7s")))
+        assertThat(watch.behind("main", List.of("n1"), stored(rows("")))).isEmpty();
+        assertThat(watch.behind("main", List.of("n2"), stored(rows("7s")))).isEmpty();
+        assertThat(watch.behind("main", List.of("n1"), stored(rows("7s"))))
                 .hasValue("the server on n1 of main works by " + TIMEOUT
                         + " = 5s, and the system's rows say 7s");
     }
@@ -73,9 +74,22 @@ class EffectiveSettingsTest {
                         operator("", ""),
                         new LiveSettings(SettingsSnapshot.ofSystem(rows("")))));
 
-        assertThat(watch.behind("main", List.of("n1", "n2"), rows("")))
+        assertThat(watch.behind("main", List.of("n1", "n2"), stored(rows(""))))
                 .hasValue("the server on n2 of main works by " + TIMEOUT
-                        + " = 0s, and that on n1 by 5s");
+                        + " = 0s, and its own rows say 5s");
+    }
+
+    @Test
+    void when_allServersHaveMissedTheSameRow_then_theyAreBehind() {
+        tell(operator("", ""), "", new LiveSettings(SettingsSnapshot.ofSystem(rows(""))));
+
+        assertThat(watch.behind("main", List.of("n1"), stored(rows(""))))
+                .hasValue("the server on n1 of main works by " + TIMEOUT
+                        + " = 0s, and its own rows say 5s");
+    }
+
+    private static EffectiveSettings.Stored stored(SortedMap<String, String> imposed) {
+        return new EffectiveSettings.Stored(imposed, rows(""), rows("5s"));
     }
 
     private void tell(SettingsSnapshot.OperatorSettings operator, String own, LiveSettings live) {

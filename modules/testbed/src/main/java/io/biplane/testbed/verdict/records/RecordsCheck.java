@@ -9,6 +9,7 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.FirstViolation;
 import io.biplane.testbed.workload.RecordsWorkload;
@@ -38,6 +39,9 @@ public final class RecordsCheck {
 
     /** Each read of all rows makes one for each row. Our choice: some hundred megabytes. */
     private static final int OPERATIONS_MAX = 1_000_000;
+
+    /** So many replacements without an answer are no bad luck with a fault. Our choice. */
+    private static final int UNANSWERED_MIN = 5;
 
     /** Those that anybody has tried to write; any other row is wrong by itself. */
     private final TreeSet<Long> keys = new TreeSet<>();
@@ -101,7 +105,16 @@ public final class RecordsCheck {
                         .shownBy(List.of(asked.begin()));
             }
         }
-        return check.inOrder();
+        Finding found = check.inOrder();
+        List<Asked> changes = all.stream().filter(RecordsCheck::replacesTable).toList();
+        boolean isBlind = changes.size() >= UNANSWERED_MIN
+                && changes.stream().noneMatch(Asked::isOk)
+                && check.passedOver > check.reads;
+        return found.outcome() == Outcome.HELD && isBlind
+                ? Finding.unknown(
+                        "none of " + changes.size()
+                                + " replacements of the table was acknowledged, and most reads may have met one")
+                : found;
     }
 
     /** A {@code DROP} of its own that nobody has heard of again may take the table at any time. */

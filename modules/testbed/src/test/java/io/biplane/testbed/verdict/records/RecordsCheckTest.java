@@ -238,4 +238,16 @@ class RecordsCheckTest {
         ran("read", List.of(1L), List.of());
         assertThat(found().outcome()).isEqualTo(Outcome.HELD);
     }
+
+    @Test
+    void when_noReplacementIsEverAnswered_then_nothingIsKnown() {
+        ran("read", List.of(1L), List.of());
+        for (int process = 1; process <= 5; process++) {
+            event(process, Type.INVOKE, "ddl", "table");
+            event(process, Type.INFO, "ddl", "table");
+            ran("read", List.of(1L), List.of());
+        }
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(found().detail()).startsWith("none of 5 replacements");
+    }
 }
