@@ -39,6 +39,11 @@ record Property(String group, String name, Pattern failure) {
             invariant("a drained node leads nothing", "has drained, and leads"),
             invariant("a drained node is given no lease", "has drained, and gets lease"),
             invariant("a drain lets transactions end", "ends itself in a transaction"),
+            invariant("a drain keeps its limit", "ends sessions before its limit"),
+            invariant("a client reaches whom it names", "a client of # reached"),
+            invariant("a log answers what the disk has", "before a sync has covered it"),
+            invariant("every node serves again", "runs no # server of"),
+            invariant("every replica catches up", "has the rest in its log"),
             invariant("a stopped service is not answered", "though its service is stopped"),
             invariant("routes never grow older", "a client takes # for newer"));
 
