@@ -18,7 +18,6 @@ import io.biplane.kvserver.replica.Replica;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.flow.FlowProtocol;
-import io.biplane.sqlserver.tenant.TenantServerProtocol;
 
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +80,6 @@ public final class TenantIsolation {
                         Replica.Execute.class,
                         BatchAnswer.class,
                         AdaptMessage.class,
-                        TenantServerProtocol.Connect.class,
                         FlowProtocol.Setup.class),
                 this::onEvent);
         trace.onStateChange(this::onEvent);
@@ -116,9 +114,7 @@ public final class TenantIsolation {
         Object message = delivery.message();
         // Answers come through message adapters, which wrap them until the actor takes them.
         Object content = message instanceof AdaptMessage<?, ?> adapt ? adapt.message() : message;
-        if (content instanceof TenantServerProtocol.Connect connect) {
-            checkRouted(connect.request(), delivery);
-        } else if (content instanceof ConnectProtocol.ToServer request) {
+        if (content instanceof ConnectProtocol.ToServer request) {
             checkRouted(request, delivery);
         }
         // Most that adapters wrap is none of these; whose it is, is asked last.

@@ -456,16 +456,15 @@ final class VariantRun implements AutoCloseable {
     private void recover(VerbExecutor executor, TargetResolver targets) {
         executor.end();
         ClusterHealth health = health(targets);
-        long latest = simulation().nowNanos()
-                + RECOVERY_NANOS
-                + scenario.environment().slackNanos();
+        long patienceNanos = RECOVERY_NANOS + scenario.environment().slackNanos();
+        long latest = simulation().nowNanos() + patienceNanos;
         while (simulation().nowNanos() < latest && (loads.areAwaiting() || !health.isWhole())) {
             simulation().runFor(SECOND_NANOS);
         }
         Convergence convergence = new Convergence(world.clusters(), targets::nameOf);
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
         loads.readFinalState();
-        world.await(convergence);
+        world.await(convergence, patienceNanos);
         world.awaitSettings();
     }
 

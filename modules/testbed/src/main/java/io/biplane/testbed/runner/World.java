@@ -188,8 +188,8 @@ final class World {
     }
 
     /** Lets every replica catch up; drives the simulation. For when all is healed. */
-    void await(Convergence convergence) {
-        lagging.putAll(convergence.await(simulation, scenario.environment().slackNanos()));
+    void await(Convergence convergence, long patienceNanos) {
+        lagging.putAll(convergence.await(simulation, patienceNanos));
     }
 
     /** A replica of a cluster that has not caught up then, in words. */

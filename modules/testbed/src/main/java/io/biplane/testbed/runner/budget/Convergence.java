@@ -22,39 +22,37 @@ import java.util.stream.Stream;
  * {@code docs/decisions/0416-every-replica-catches-up.md}.
  */
 public final class Convergence {
-    /** Our choice: as long as a cluster is given to recover. */
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
-
     private final SimClusters clusters;
     private final UnaryOperator<String> rangeNames;
 
     /** The highest index that was applied at the beginning, by a range's full name. */
-    private final Map<String, Long> marks = new TreeMap<>();
+    private final Map<String, Long> highestApplied = new TreeMap<>();
 
     /** A replica of a member that runs. */
-    private record Copy(SimCluster cluster, RangeDescriptor range, ReplicaDescriptor replica) {
+    private record Replica(
+            SimCluster cluster, RangeDescriptor range, ReplicaDescriptor descriptor) {
         String fullName() {
             return cluster.fullName(range.id().toString());
         }
 
         String key() {
-            return fullName() + "/" + replica.replicaId();
+            return fullName() + "/" + descriptor.replicaId();
         }
 
         boolean awaitsSnapshot() {
-            return cluster.invariants().contents().awaitsSnapshot(range, replica.replicaId());
+            return cluster.invariants().contents().awaitsSnapshot(range, descriptor.replicaId());
         }
 
         SimNode node() {
-            return cluster.nodeOf(replica.node()).orElseThrow();
+            return cluster.nodeOf(descriptor.node()).orElseThrow();
         }
 
         long appliedIndex() {
-            return cluster.invariants().contents().appliedIndex(range.id(), replica.node());
+            return cluster.invariants().contents().appliedIndex(range.id(), descriptor.node());
         }
 
         boolean serves() {
-            return cluster.invariants().serves(range.id(), replica.node());
+            return cluster.invariants().serves(range.id(), descriptor.node());
         }
     }
 
@@ -66,23 +64,24 @@ public final class Convergence {
     public Convergence(SimClusters clusters, UnaryOperator<String> rangeNames) {
         this.clusters = clusters;
         this.rangeNames = rangeNames;
-        copies().forEach(copy -> marks.merge(copy.fullName(), copy.appliedIndex(), Math::max));
+        replicas()
+                .forEach(replica -> highestApplied.merge(
+                        replica.fullName(), replica.appliedIndex(), Math::max));
     }
 
     /**
-     * Drives the simulation while something is amiss, so long at most; what only a bug explains
-     * then ends the run.
+     * Drives the simulation while something is amiss; what only a bug explains then ends the run.
      *
-     * @param slackNanos by how much the timings of the clusters make that longer
+     * @param patienceNanos how long at most, in virtual time
      * @return the first replica of each cluster that lacks entries and has not come nearer, in
      *     words, by the cluster's name
      */
-    public Map<String, String> await(Simulation simulation, long slackNanos) {
+    public Map<String, String> await(Simulation simulation, long patienceNanos) {
         Map<String, Long> before = new TreeMap<>();
-        copies().forEach(copy -> before.put(copy.key(), copy.appliedIndex()));
-        long latest = simulation.nowNanos() + PATIENCE_NANOS + slackNanos;
+        replicas().forEach(replica -> before.put(replica.key(), replica.appliedIndex()));
+        long latest = simulation.nowNanos() + patienceNanos;
         while (simulation.nowNanos() < latest
-                && (copies().anyMatch(this::lags) || missingServer().isPresent())) {
+                && (replicas().anyMatch(this::lags) || missingServer().isPresent())) {
             simulation.runFor(1_000_000_000L);
         }
         missingServer()
@@ -90,20 +89,20 @@ public final class Convergence {
                     throw new InvariantViolation("with all healed " + words);
                 }));
         Map<String, String> lagging = new TreeMap<>();
-        simulation.check(() -> copies().forEach(copy -> {
-            String range = rangeNames.apply(copy.fullName());
-            String node = copy.node().name();
-            boolean standsStill = before.getOrDefault(copy.key(), -1L) == copy.appliedIndex()
-                    && !copy.awaitsSnapshot();
-            if (lags(copy) && standsStill) {
-                String lag = node + " has applied " + range + " up to " + copy.appliedIndex()
-                        + " of " + marks.get(copy.fullName());
-                Invariant.check(
-                        !hasAllEntries(copy),
-                        () -> "with all healed " + lag + ", and has the rest in its log");
-                lagging.putIfAbsent(copy.cluster().name(), lag);
-            }
-        }));
+        simulation.check(() -> replicas()
+                .filter(this::lags)
+                .filter(replica -> before.getOrDefault(replica.key(), -1L) == replica.appliedIndex()
+                        && !replica.awaitsSnapshot())
+                .forEach(replica -> {
+                    String lag = replica.node().name() + " has applied "
+                            + rangeNames.apply(replica.fullName()) + " up to "
+                            + replica.appliedIndex() + " of "
+                            + highestApplied.get(replica.fullName());
+                    Invariant.check(
+                            !hasAllEntries(replica),
+                            () -> "with all healed " + lag + ", and has the rest in its log");
+                    lagging.putIfAbsent(replica.cluster().name(), lag);
+                }));
         return lagging;
     }
 
@@ -126,42 +125,46 @@ public final class Convergence {
     }
 
     private static boolean isServed(SimCluster cluster, RangeDescriptor range) {
-        return copiesOf(cluster, range).anyMatch(Copy::serves);
+        return replicasOf(cluster, range).anyMatch(Replica::serves);
     }
 
     /**
      * The heartbeat with which a range falls asleep may be lost; the next write makes up for it.
      */
-    private boolean lags(Copy copy) {
-        return copy.appliedIndex() < marks.getOrDefault(copy.fullName(), 0L)
-                && !(hasAllEntries(copy)
-                        && copy.cluster()
+    private boolean lags(Replica replica) {
+        return replica.appliedIndex() < highestApplied.getOrDefault(replica.fullName(), 0L)
+                && !(hasAllEntries(replica)
+                        && replica.cluster()
                                 .invariants()
                                 .contents()
                                 .isWaitingForLeader(
-                                        copy.range().id(), copy.replica().node()));
+                                        replica.range().id(),
+                                        replica.descriptor().node()));
     }
 
-    private static boolean hasAllEntries(Copy copy) {
-        return !copy.cluster().invariants().isDiskDistrusted(copy.replica().node())
-                && copy.cluster()
+    private static boolean hasAllEntries(Replica replica) {
+        return !replica.cluster()
                         .invariants()
-                        .holdsAllCommitted(copy.range().id(), copy.replica().replicaId());
+                        .isDiskDistrusted(replica.descriptor().node())
+                && replica.cluster()
+                        .invariants()
+                        .holdsAllCommitted(
+                                replica.range().id(), replica.descriptor().replicaId());
     }
 
-    private Stream<Copy> copies() {
+    private Stream<Replica> replicas() {
         return clusters.all().stream()
                 .filter(cluster -> !cluster.invariants().isAnyClockAhead())
                 .flatMap(cluster -> cluster.ranges().stream()
                         .filter(range -> isServed(cluster, range))
-                        .flatMap(range -> copiesOf(cluster, range)));
+                        .flatMap(range -> replicasOf(cluster, range)));
     }
 
-    private static Stream<Copy> copiesOf(SimCluster cluster, RangeDescriptor range) {
+    private static Stream<Replica> replicasOf(SimCluster cluster, RangeDescriptor range) {
         return range.replicas().stream()
-                .filter(replica -> cluster.nodeOf(replica.node())
+                .filter(descriptor -> cluster.nodeOf(descriptor.node())
                         .filter(node -> node.isRunning() && node.location().isMember())
                         .isPresent())
-                .map(replica -> new Copy(cluster, range, replica));
+                .map(descriptor -> new Replica(cluster, range, descriptor));
     }
 }
