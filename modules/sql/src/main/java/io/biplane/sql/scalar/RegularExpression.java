@@ -13,6 +13,7 @@ import io.biplane.sql.types.SqlType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 
 /**
@@ -43,7 +44,11 @@ public final class RegularExpression {
     private static final String FLAGS = "\\(\\?[a-zA-Z-]*+\\)";
 
     /** What a repetition behind it does not apply to. */
-    private static final String NO_OPERAND = "[*+?]|\\\\Q\\\\E|" + FLAGS;
+    private static final Predicate<String> NO_OPERAND =
+            java.util.regex.Pattern.compile("[*+?]|\\\\Q\\\\E|" + FLAGS).asMatchPredicate();
+
+    private static final Predicate<String> IGNORES_CASE =
+            java.util.regex.Pattern.compile("\\(\\?[a-zA-Z]*i").asPredicate();
 
     private static final java.util.regex.Pattern CHARACTER =
             java.util.regex.Pattern.compile("(?s)\\\\x\\{0*(\\p{XDigit}{1,6})}|\\\\?(.)");
@@ -81,8 +86,7 @@ public final class RegularExpression {
         requireAtMost(SIZE_MAX, pattern.length());
         List<MatchResult> tokens = TOKEN.matcher(pattern).results().toList();
         requireAtMost(STEPS_MAX, size(tokens) * text.length());
-        if ((flags & Pattern.CASE_INSENSITIVE) != 0
-                || pattern.matches("(?s).*\\(\\?[a-zA-Z]*i.*")) {
+        if ((flags & Pattern.CASE_INSENSITIVE) != 0 || IGNORES_CASE.test(pattern)) {
             tokens.forEach(token -> requireFoldable(token.group()));
         }
         StringBuilder inRe2 = new StringBuilder();
@@ -144,7 +148,7 @@ public final class RegularExpression {
                 }
                 if (text.equals(")") && !groupStarts.isEmpty()) {
                     lastStart = groupStarts.pop();
-                } else if (!text.matches(NO_OPERAND)) {
+                } else if (!NO_OPERAND.test(text)) {
                     lastStart = size;
                 }
                 size += OPERATORS.contains(text)
