@@ -62,7 +62,7 @@ public record Check(
         RAFT_SAFETY(
                 false,
                 "Raft invariants after every event: one leader a term, logs agree, committed "
-                        + "entries stay; at the end, with all healed, replicas catch up and hold the same rows"),
+                        + "entries stay; at the end replicas that have applied the same entries hold the same rows, and with all healed none stands still; one that still catches up is not compared"),
         SINGLE_LEASEHOLDER(
                 false,
                 "no two nodes hold a valid lease of one range at the same time, while clocks keep max_offset"),
