@@ -54,11 +54,11 @@ class ShrinkTest {
 
         assertThat(code).as(session.out() + session.err()).isZero();
         assertThat(session.out())
-                .startsWith("kv.unavailable < 2s with 1 operation, 1 step, ")
+                .startsWith("kv.unavailable < 2s with 40 operations, 1 step, ")
                 .contains("was 160 operations, 5 steps, 8.0 s")
-                .containsSubsequence("still: n1 stands still", "'s read is due", "Why: ");
+                .containsSubsequence("still: n1 stands still", "'s write is due", "Why: ");
         assertThat(Files.readString(out))
-                .startsWith("# Shrunk by biplane: kv.unavailable < 2s with 1 operation, 1 step, ")
+                .startsWith("# Shrunk by biplane: kv.unavailable < 2s with 40 operations, 1 step, ")
                 .contains("id: still", "biplane replay " + out + " --seed 1")
                 .doesNotContain("moved", "slow", "jumped", "later", "p50");
         Session replay =
@@ -81,6 +81,29 @@ class ShrinkTest {
                 horizon: 34s
                 expect: { overall: { kv.unavailable: < 7.5s } }
                 """)).contains("id: outage").doesNotContain("id: harmless");
+    }
+
+    /** One operation that hangs at the node which still stands would break the bound as before. */
+    @Test
+    @Tag("slow")
+    void an_outage_that_is_mended_keeps_its_bound_in_the_small_file() throws Exception {
+        String small = shrunk("""
+                scenario: two of three stand still
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 6, rate: 30/s, read_percent: 0, timeout: 30s } }
+                timeline: [{ at: 1s, pause: [n1, n2], for: 14s }]
+                horizon: 16s
+                expect: { overall: { kv.unavailable: < 12s } }
+                """);
+
+        assertThat(small).contains("pause: [n1, n2]", "only: ");
+        for (String node : List.of("n1", "n2", "n3")) {
+            Path mended = Files.writeString(
+                    folder.resolve(node + ".yaml"), small.replace("[n1, n2]", node));
+            Session run =
+                    new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+            assertThat(run.run("run", mended.toString())).as(run.out()).isZero();
+        }
     }
 
     @Test

@@ -223,7 +223,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     }
 
     /** The bounds that the failure is about. */
-    private Stream<Threshold> bounds() {
+    Stream<Threshold> bounds() {
         return scenario.expectations().thresholds().stream()
                 .filter(bound -> bound.text().equals(failure.name()));
     }

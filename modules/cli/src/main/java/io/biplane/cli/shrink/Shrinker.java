@@ -39,7 +39,9 @@ final class Shrinker {
 
     private final Judge judge;
     private final Trials trials;
+    private final Baseline baseline;
     private final Consumer<Tree> smaller;
+    private final OperationCuts operationCuts;
     /** Ids of steps that stay whatever is tried. */
     private final List<String> fixed = new ArrayList<>();
 
@@ -53,40 +55,38 @@ final class Shrinker {
     /**
      * A shrinker of one failing file.
      *
-     * @param failing without random values and repeated steps, one variant
+     * @param baseline how the file given failed
      * @param smaller told of each smaller file that fails
      */
-    Shrinker(Judge judge, Trials trials, Tree failing, Consumer<Tree> smaller) {
+    Shrinker(Judge judge, Trials trials, Baseline baseline, Consumer<Tree> smaller) {
         this.judge = judge;
         this.trials = trials;
-        this.best = failing;
+        this.best = baseline.tree();
+        this.baseline = baseline;
+        this.operationCuts = new OperationCuts(baseline);
         this.smaller = smaller;
     }
 
-    /**
-     * Shrinks it.
-     *
-     * @param baseline how the file given failed
-     */
-    Tree shrink(Baseline baseline) {
+    /** Shrinks it. */
+    Tree shrink() {
         premises = baseline.premises();
         fixed.addAll(premises.steps());
         Tree plain = baseline.plain(judge);
         pairings = baseline.pairings().among(Cuts.ids(plain));
-        begin(plain, baseline);
+        begin(plain);
         Tree loaded = Cuts.until(plain, baseline.endNanos());
         do {
             do {
-                leaveOutAll(baseline);
+                leaveOutAll();
             } while (fewerStepsWithMoreLoad(loaded));
-        } while (fewerStepsOnceTidied(baseline));
+        } while (fewerStepsOnceTidied());
         if (baseline.failure().kind().endsRun()) {
             horizonBehindTheStop();
         }
         return best;
     }
 
-    private void begin(Tree plain, Baseline baseline) {
+    private void begin(Tree plain) {
         long endNanos = baseline.endNanos();
         Tree named = DrawnNodes.written(plain, baseline, judge);
         if (baseline.isOfSilence() || baseline.isOfMany()) {
@@ -105,13 +105,13 @@ final class Shrinker {
         }
     }
 
-    private void leaveOutAll(Baseline baseline) {
+    private void leaveOutAll() {
         for (String before = ""; !before.equals(text(best)) && !trials.isOver(); ) {
             before = text(best);
             steps();
-            evenLatencies(baseline);
+            evenLatencies();
             points();
-            details(baseline);
+            details();
             if (!baseline.isOfMany()) {
                 shorterRun(baseline.failure());
                 if (!premises.needsLoads()) {
@@ -131,7 +131,7 @@ final class Shrinker {
      *
      * @return whether a step went
      */
-    private boolean fewerStepsOnceTidied(Baseline baseline) {
+    private boolean fewerStepsOnceTidied() {
         if (premises.isOfRefusal()) {
             return false;
         }
@@ -144,7 +144,7 @@ final class Shrinker {
             fewer(() -> Counts.ofClusters(best));
         }
         // Operations that share a client wait for each other, which would break any bound.
-        if (!baseline.isOfMany() && !premises.needsLoads()) {
+        if (!baseline.isOfMany() && !baseline.isOfSilence() && !premises.needsLoads()) {
             fewer(() -> Counts.ofLoads(best, scenario()));
         }
         int stepCount = Cuts.steps(best).size();
@@ -169,7 +169,7 @@ final class Shrinker {
      * Comes before operations are cut: drawn latencies are dealt in the order of use, so each
      * operation that goes gives all later packets other ones, and may take the failure with it.
      */
-    private void evenLatencies(Baseline baseline) {
+    private void evenLatencies() {
         if (!hasEvenLatencies()) {
             Tree usual = best;
             for (List<String> section : Cuts.LATENCIES) {
@@ -193,7 +193,7 @@ final class Shrinker {
             List<Operation> all = Size.operations(load, load.arrivals().untilNanos());
             thin = all.isEmpty()
                     ? thin
-                    : Cuts.only(thin, load.name(), Size.sample(load, all, every));
+                    : Cuts.only(thin, load.name(), operationCuts.sample(load, all, every));
         }
         return thin;
     }
@@ -292,7 +292,7 @@ final class Shrinker {
     }
 
     /** Keys that a file may have and need not. */
-    private void details(Baseline baseline) {
+    private void details() {
         Tree whole = best;
         long nodeCount = nodeCount(scenario());
         long operationCount = Size.of(scenario()).operations();
@@ -394,9 +394,9 @@ final class Shrinker {
         for (LoadSpec load : scenario().loads()) {
             Tree whole = best;
             List<Operation> all = Size.operations(load, scenario().horizonNanos());
-            DeltaDebugging.fewest(
+            operationCuts.leaveOut(
+                    load,
                     all,
-                    Size.isInOrder(load),
                     parts -> firstOf(parts.stream()
                             .map(kept -> Cuts.only(whole, load.name(), kept))
                             .toList()));

@@ -95,6 +95,9 @@ final class Shrinking {
                 + baseline.scenario().seed();
         // Written first: whatever happens from here on, the file is there.
         result.write(title, List.of("replay: " + replay, ""), text, environment.out());
+        if (!isInterrupted) {
+            say("making its run again, to tell it and to confirm it in a new process");
+        }
         List<String> told =
                 isInterrupted ? List.of("interrupted before it was told") : smallest.story();
         List<String> head = new ArrayList<>(List.of("replay: " + replay, ""));

@@ -32,7 +32,7 @@ public record Smallest(Judge judge, Baseline baseline, String text) {
     }
 
     static Smallest of(Judge judge, Baseline baseline, Trials trials, Consumer<Tree> smaller) {
-        Tree file = new Shrinker(judge, trials, baseline.tree(), smaller).shrink(baseline);
+        Tree file = new Shrinker(judge, trials, baseline, smaller).shrink();
         return new Smallest(
                 judge,
                 baseline,

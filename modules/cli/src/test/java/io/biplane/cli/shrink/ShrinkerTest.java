@@ -104,8 +104,7 @@ class ShrinkerTest {
         Baseline baseline = Baseline.of(Failing.ofFile(file), Optional.empty(), judge, () -> false);
         try (VariantThreads threads = VariantThreads.of(jobs)) {
             Trials trials = new Trials(judge, baseline, threads.executor(), () -> false);
-            Tree smallest =
-                    new Shrinker(judge, trials, baseline.tree(), file1 -> {}).shrink(baseline);
+            Tree smallest = new Shrinker(judge, trials, baseline, file1 -> {}).shrink();
             String left = TreeWriter.write(smallest);
             return new Shrunk(judge.read(left).orElseThrow(), left, trials);
         }

@@ -85,6 +85,20 @@ public final class DeltaDebugging {
         return left;
     }
 
+    /** The shortest end of a list that bisection finds to fail still; never an empty one. */
+    public static <T> List<T> shortestEnd(List<T> all, Oracle<T> oracle) {
+        int from = 0;
+        for (int latest = all.size() - 1; from < latest; ) {
+            int tried = (from + latest + 1) / 2;
+            if (oracle.firstFailing(List.of(all.subList(tried, all.size()))).isPresent()) {
+                from = tried;
+            } else {
+                latest = tried - 1;
+            }
+        }
+        return all.subList(from, all.size());
+    }
+
     private static List<Operation> of(List<Integer> clients, List<Operation> due) {
         return due.stream().filter(one -> clients.contains(one.client())).toList();
     }

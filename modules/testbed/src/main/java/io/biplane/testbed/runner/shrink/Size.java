@@ -98,15 +98,20 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
                     .toList();
         }
         int stride = IntStream.iterate(every, next -> next + 1)
-                .filter(next -> BigInteger.valueOf(next)
-                        .gcd(BigInteger.valueOf(load.clients()))
-                        .equals(BigInteger.ONE))
+                .filter(next -> meetsAllClients(load, next))
                 .findFirst()
                 .orElseThrow();
         return IntStream.range(0, due.size())
                 .filter(i -> i % stride == every / 2)
                 .mapToObj(due::get)
                 .toList();
+    }
+
+    /** Whether each so many-th operation of a load goes round all its clients. */
+    public static boolean meetsAllClients(LoadSpec load, int stride) {
+        return BigInteger.valueOf(stride)
+                .gcd(BigInteger.valueOf(load.clients()))
+                .equals(BigInteger.ONE);
     }
 
     /** An operation of an open load that comes after all that are due. */

@@ -63,6 +63,19 @@ class DeltaDebuggingTest {
         }
     }
 
+    @Test
+    void the_shortest_end_begins_with_the_first_item_that_is_needed() {
+        List<Integer> all = IntStream.range(0, 9).boxed().toList();
+        for (int needed : all) {
+            assertThat(DeltaDebugging.shortestEnd(
+                            all,
+                            ends -> ends.get(0).contains(needed)
+                                    ? OptionalInt.of(0)
+                                    : OptionalInt.empty()))
+                    .isEqualTo(all.subList(needed, all.size()));
+        }
+    }
+
     /** One of 4,000 takes about two tries for each halving. */
     @Test
     void a_single_culprit_is_found_by_halving() {
