@@ -97,7 +97,7 @@ public final class ProcessDisk implements Disk, SimulatedVolumes {
 
     @Override
     public long syncedCount() {
-        return disk.promisedCount;
+        return disk.promisedCount();
     }
 
     @Override

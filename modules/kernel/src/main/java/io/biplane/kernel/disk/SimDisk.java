@@ -65,7 +65,7 @@ public final class SimDisk {
     /** Changes reported since the disk was made. */
     private long changeCount;
     /** Changes that were told to be durable, whether they are or not. */
-    long promisedCount;
+    private long promisedCount;
 
     /** Raised by a power loss: syncs begun before it never complete. */
     private int powerCycle;
@@ -462,11 +462,6 @@ public final class SimDisk {
         return damaged.isPresent();
     }
 
-    /** Names of the volumes, in the order they were made. */
-    public List<String> volumeNames() {
-        return List.copyOf(volumes.keySet());
-    }
-
     /** The simulation is over: gives back what the volumes hold and forgets them. */
     public void dispose() {
         for (Object volume : volumes.values()) {
@@ -485,6 +480,10 @@ public final class SimDisk {
     /** Whether a power loss now would undo a change that a sync has told to be durable. */
     public boolean hasLostSyncs() {
         return promisedCount > durableCount();
+    }
+
+    long promisedCount() {
+        return promisedCount;
     }
 
     boolean hasUnsynced(String volume) {

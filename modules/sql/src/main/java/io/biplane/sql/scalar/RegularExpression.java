@@ -75,24 +75,53 @@ public final class RegularExpression {
         boolean isNegated = operator == BinaryOperator.NOT_MATCH
                 || operator == BinaryOperator.NOT_MATCH_ANY_CASE;
         int flags = Pattern.DOTALL | (isAnyCase ? Pattern.CASE_INSENSITIVE : 0);
+        LastPattern last = new LastPattern(flags);
         return Function.infix(
                 operator.symbol(),
                 List.of(Kind.STRING),
                 SqlType.BOOL,
-                (text, pattern) -> finds((String) text, (String) pattern, flags) != isNegated);
+                (text, pattern) ->
+                        last.compiled((String) pattern).finds((String) text) != isNegated);
     }
 
-    private static boolean finds(String text, String pattern, int flags) {
+    /** A pattern that is ready for texts. */
+    private record Compiled(String source, Pattern pattern, long size) {
+        boolean finds(String text) {
+            requireAtMost(STEPS_MAX, size * text.length());
+            return pattern.matcher(text).find();
+        }
+    }
+
+    /** All rows mostly meet one pattern. Simulations on other threads may share a function. */
+    private static final class LastPattern {
+        private final int flags;
+        private volatile Compiled last;
+
+        LastPattern(int flags) {
+            this.flags = flags;
+        }
+
+        Compiled compiled(String source) {
+            Compiled known = last;
+            if (known == null || !known.source().equals(source)) {
+                known = compile(source, flags);
+                last = known;
+            }
+            return known;
+        }
+    }
+
+    private static Compiled compile(String pattern, int flags) {
         requireAtMost(SIZE_MAX, pattern.length());
         List<MatchResult> tokens = TOKEN.matcher(pattern).results().toList();
-        requireAtMost(STEPS_MAX, size(tokens) * text.length());
+        long size = size(tokens);
         if ((flags & Pattern.CASE_INSENSITIVE) != 0 || IGNORES_CASE.test(pattern)) {
             tokens.forEach(token -> requireFoldable(token.group()));
         }
         StringBuilder inRe2 = new StringBuilder();
         tokens.forEach(token -> inRe2.append(inRe2(token.group())));
         try {
-            return Pattern.compile(inRe2.toString(), flags).matcher(text).find();
+            return new Compiled(pattern, Pattern.compile(inRe2.toString(), flags), size);
         } catch (PatternSyntaxException malformed) {
             throw new SqlException(
                     SqlState.INVALID_REGULAR_EXPRESSION,
