@@ -12,6 +12,7 @@ import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.message.RaftMessage.AppendRejection;
 import io.biplane.raft.message.RaftMessage.AppendReply;
 import io.biplane.raft.message.RaftMessage.AppendRequest;
+import io.biplane.raft.message.RaftMessage.CommitRequest;
 import io.biplane.raft.message.RaftMessage.CommittedEntry;
 import io.biplane.raft.message.RaftMessage.Defortify;
 import io.biplane.raft.message.RaftMessage.Fortify;
@@ -52,6 +53,7 @@ public final class RaftMessageCodec {
     private static final int FORTIFY_REPLY = 14;
     private static final int DEFORTIFY = 15;
     private static final int WAKE = 16;
+    private static final int COMMIT_REQUEST = 17;
 
     /** Term, index and the kind of an empty payload. */
     private static final int ENTRY_BYTES_MIN = 17;
@@ -153,6 +155,8 @@ public final class RaftMessageCodec {
             return DEFORTIFY;
         } else if (message instanceof Wake) {
             return WAKE;
+        } else if (message instanceof CommitRequest) {
+            return COMMIT_REQUEST;
         } else if (message instanceof InstallSnapshot) {
             throw new InvariantViolation("a snapshot travels in parts, not as a message");
         }
@@ -187,6 +191,7 @@ public final class RaftMessageCodec {
             case FORTIFY_REPLY -> new FortifyReply(from, to, term, in.varint());
             case DEFORTIFY -> new Defortify(from, to, term);
             case WAKE -> new Wake(from, to, term);
+            case COMMIT_REQUEST -> new CommitRequest(from, to, term);
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no Raft message of kind " + kind);
         };

@@ -7,6 +7,7 @@ import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.message.RaftMessage.AppendRejection;
 import io.biplane.raft.message.RaftMessage.AppendReply;
 import io.biplane.raft.message.RaftMessage.AppendRequest;
+import io.biplane.raft.message.RaftMessage.CommitRequest;
 import io.biplane.raft.message.RaftMessage.Defortify;
 import io.biplane.raft.message.RaftMessage.Fortify;
 import io.biplane.raft.message.RaftMessage.FortifyReply;
@@ -83,6 +84,8 @@ final class Dispatch {
             s.fortification.onFortifyReply(m, nowNanos);
         } else if (message instanceof Defortify m) {
             s.fortification.onDefortify(m, nowNanos);
+        } else if (message instanceof CommitRequest m) {
+            s.replication.onCommitRequest(m, nowNanos);
         } else if (!(message instanceof Wake)) { // which has done its work by arriving
             throw RaftInvariantViolation.noCase(message);
         }

@@ -5,6 +5,7 @@ import io.biplane.raft.config.PlantedBug;
 import io.biplane.raft.config.Priority;
 import io.biplane.raft.config.ReadMode;
 import io.biplane.raft.membership.MembershipChange;
+import io.biplane.raft.message.RaftMessage.CommitRequest;
 import io.biplane.raft.message.RaftMessage.CommittedEntry;
 import io.biplane.raft.message.RaftMessage.PreVoteReply;
 import io.biplane.raft.message.RaftMessage.PreVoteRequest;
@@ -53,7 +54,7 @@ final class Elections {
             campaign(nowNanos);
         } else {
             if (missesItsLeader()) {
-                s.quiescence.wakeVoters();
+                s.sendToVoters(to -> new CommitRequest(s.self, to, s.term));
             }
             s.roles.restartElectionTimer(nowNanos);
         }
@@ -61,7 +62,7 @@ final class Elections {
 
     /**
      * After a start, with entries whose fate it has forgotten. Its promise keeps it from the
-     * campaign that would wake a leader which sleeps, as that knows it to have them all.
+     * campaign that would make its leader speak, which knows it to have them all.
      */
     private boolean missesItsLeader() {
         return s.leader.isNone()

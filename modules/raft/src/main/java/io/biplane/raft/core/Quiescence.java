@@ -95,11 +95,6 @@ final class Quiescence {
 
     /** Whichever voter leads is to speak. */
     void wakeVoters() {
-        for (int i = 0; i < s.tracker.size(); i++) {
-            ReplicaId to = s.tracker.at(i).replica();
-            if (!to.is(s.self) && s.tracker.configuration().isVoter(to)) {
-                s.outbox.send(new Wake(s.self, to, s.term));
-            }
-        }
+        s.sendToVoters(to -> new Wake(s.self, to, s.term));
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.raft.config.RaftConfig;
 import io.biplane.raft.log.Entry;
 import io.biplane.raft.log.EntrySlice;
 import io.biplane.raft.log.RaftLog;
+import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.message.RaftMessage.CommittedEntry;
 import io.biplane.raft.port.LeaderSupport;
 import io.biplane.raft.port.RaftObserver;
@@ -16,6 +17,7 @@ import io.biplane.raft.port.RecoveredState;
 import io.biplane.raft.port.Role;
 import io.biplane.raft.progress.ProgressTracker;
 
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -199,5 +201,15 @@ final class RaftState {
         }
         observer.committed(index, isLeader());
         return true;
+    }
+
+    /** Sends each other voter the message that is made for it. */
+    void sendToVoters(Function<ReplicaId, RaftMessage> message) {
+        for (int i = 0; i < tracker.size(); i++) {
+            ReplicaId to = tracker.at(i).replica();
+            if (!to.is(self) && tracker.configuration().isVoter(to)) {
+                outbox.send(message.apply(to));
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.raft.log.RaftLog;
 import io.biplane.raft.message.RaftMessage.AppendRejection;
 import io.biplane.raft.message.RaftMessage.AppendReply;
 import io.biplane.raft.message.RaftMessage.AppendRequest;
+import io.biplane.raft.message.RaftMessage.CommitRequest;
 import io.biplane.raft.message.RaftMessage.Heartbeat;
 import io.biplane.raft.message.RaftMessage.HeartbeatReply;
 import io.biplane.raft.port.Role;
@@ -299,6 +300,12 @@ final class Replication {
                 s.reads.sequence(),
                 nowNanos,
                 isQuiesce));
+    }
+
+    void onCommitRequest(CommitRequest m, long nowNanos) {
+        if (s.isLeader() && s.tracker.contains(m.from())) {
+            sendHeartbeat(s.tracker.of(m.from()), nowNanos, false);
+        }
     }
 
     void onHeartbeat(Heartbeat m, long nowNanos) {

@@ -16,6 +16,7 @@ import io.biplane.raft.log.Snapshot;
  * ReadIndexRequest → ReadIndexReply       a follower asks its leader from where it may read
  * TimeoutNow                              take over now
  * Wake                                    a follower is awake, and its leader may not be
+ * CommitRequest → Heartbeat               a follower has forgotten what is committed
  * Fortify → FortifyReply, Defortify       leader leases over store liveness
  * </pre>
  */
@@ -150,4 +151,10 @@ public sealed interface RaftMessage {
      * Source: CockroachDB {@code maybeUnquiesceLocked}, which proposes an empty command for that.
      */
     record Wake(ReplicaId from, ReplicaId to, long term) implements RaftMessage {}
+
+    /**
+     * A follower has started with entries whose fate it does not know. A fortified leader sends no
+     * heartbeat to one that it has told once, whether it sleeps or not, so it has to be asked.
+     */
+    record CommitRequest(ReplicaId from, ReplicaId to, long term) implements RaftMessage {}
 }

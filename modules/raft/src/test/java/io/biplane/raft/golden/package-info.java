@@ -29,6 +29,7 @@
  * quiescence         quiescence quiescence_lost
  * fortification      fortification fortification_lost fortification_withdrawn fortification_refused
  *                    fortification_leader_removed fortification_alone
+ *                    fortification_commit_forgotten
  *                    fortification_change_refused fortification_leave_refused
  *                    fortification_cut_off fortification_unsupported no_campaign_without_support
  * </pre>
