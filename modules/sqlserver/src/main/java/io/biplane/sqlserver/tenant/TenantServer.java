@@ -331,7 +331,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private Behavior<TenantServerProtocol.Command> onKvAnswered(
             TenantServerProtocol.KvAnswered answered) {
         kv.onAnswer(answered.answer());
-        return state.isEnded() ? Behaviors.stopped() : this;
+        return stoppedIfEnded();
     }
 
     private Behavior<TenantServerProtocol.Command> onCoordinatorAnswered(
@@ -442,7 +442,12 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 state.end();
             });
         });
-        return this;
+        // One that has never signed on has nothing to write, and no answer would come.
+        return stoppedIfEnded();
+    }
+
+    private Behavior<TenantServerProtocol.Command> stoppedIfEnded() {
+        return state.isEnded() ? Behaviors.stopped() : this;
     }
 
     private Behavior<TenantServerProtocol.Command> onCrash(TenantServerProtocol.Crash crash) {
