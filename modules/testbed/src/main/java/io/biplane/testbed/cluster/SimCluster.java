@@ -353,8 +353,7 @@ public final class SimCluster {
      */
     public Optional<SimNode> runSql(
             String virtualCluster, String sql, Consumer<StatementResult> result) {
-        Optional<SimNode> chosen = Availability.toAsk(
-                this, node -> observer().view(node.name()).served.contains(virtualCluster));
+        Optional<SimNode> chosen = Availability.toAsk(this, node -> node.serves(virtualCluster));
         chosen.ifPresent(node -> node.runSql(virtualCluster, sql, result));
         return chosen;
     }

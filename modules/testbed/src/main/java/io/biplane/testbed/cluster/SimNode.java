@@ -337,6 +337,11 @@ public final class SimNode {
         return host().hasActor("/user/virtual-clusters/" + virtualCluster);
     }
 
+    /** Whether that server takes connections: it has begun to, and does not end. */
+    public boolean serves(String virtualCluster) {
+        return cluster.observer().view(name()).served.contains(virtualCluster);
+    }
+
     /** Makes the SQL server of a virtual cluster on this node fail; tells later whether it has. */
     public BooleanSupplier crashTenant(String virtualCluster) {
         AtomicBoolean hasFailed = new AtomicBoolean();

@@ -67,7 +67,7 @@ final class World {
     private final TreeSet<String> withoutSettings = new TreeSet<>();
 
     /** By cluster. */
-    private final Map<String, String> lagging = new TreeMap<>();
+    private final Map<String, Convergence.Lag> lagging = new TreeMap<>();
 
     private final Loads loads;
 
@@ -192,8 +192,8 @@ final class World {
         lagging.putAll(convergence.await(simulation, patienceNanos));
     }
 
-    /** A replica of a cluster that has not caught up then, in words. */
-    Optional<String> lagging(SimCluster cluster) {
+    /** A replica of a cluster that has not caught up then. */
+    Optional<Convergence.Lag> lagging(SimCluster cluster) {
         return Optional.ofNullable(lagging.get(cluster.name()));
     }
 

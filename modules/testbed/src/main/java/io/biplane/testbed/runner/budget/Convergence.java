@@ -28,6 +28,14 @@ public final class Convergence {
     /** The highest index that was applied at the beginning, by a range's full name. */
     private final Map<String, Long> highestApplied = new TreeMap<>();
 
+    /**
+     * A replica that lacks entries when all is healed, so that its rows are not compared.
+     *
+     * @param words which, and how far it is
+     * @param standsStill whether it has come no nearer, and is sent no snapshot
+     */
+    public record Lag(String words, boolean standsStill) {}
+
     /** A replica of a member that runs. */
     private record Replica(
             SimCluster cluster, RangeDescriptor range, ReplicaDescriptor descriptor) {
@@ -73,10 +81,10 @@ public final class Convergence {
      * Drives the simulation while something is amiss; what only a bug explains then ends the run.
      *
      * @param patienceNanos how long at most, in virtual time
-     * @return the first replica of each cluster that lacks entries and has not come nearer, in
-     *     words, by the cluster's name
+     * @return the first replica of each cluster that lacks entries, by the cluster's name; one that
+     *     stands still before others
      */
-    public Map<String, String> await(Simulation simulation, long patienceNanos) {
+    public Map<String, Lag> await(Simulation simulation, long patienceNanos) {
         Map<String, Long> before = new TreeMap<>();
         replicas().forEach(replica -> before.put(replica.key(), replica.appliedIndex()));
         long latest = simulation.nowNanos() + patienceNanos;
@@ -88,21 +96,22 @@ public final class Convergence {
                 .ifPresent(words -> simulation.check(() -> {
                     throw new InvariantViolation("with all healed " + words);
                 }));
-        Map<String, String> lagging = new TreeMap<>();
-        simulation.check(() -> replicas()
-                .filter(this::lags)
-                .filter(replica -> before.getOrDefault(replica.key(), -1L) == replica.appliedIndex()
-                        && !replica.awaitsSnapshot())
-                .forEach(replica -> {
-                    String lag = replica.node().name() + " has applied "
-                            + rangeNames.apply(replica.fullName()) + " up to "
-                            + replica.appliedIndex() + " of "
-                            + highestApplied.get(replica.fullName());
-                    Invariant.check(
-                            !hasAllEntries(replica),
-                            () -> "with all healed " + lag + ", and has the rest in its log");
-                    lagging.putIfAbsent(replica.cluster().name(), lag);
-                }));
+        Map<String, Lag> lagging = new TreeMap<>();
+        simulation.check(() -> replicas().filter(this::lags).forEach(replica -> {
+            Lag lag = new Lag(
+                    replica.node().name() + " has applied " + rangeNames.apply(replica.fullName())
+                            + " up to " + replica.appliedIndex() + " of "
+                            + highestApplied.get(replica.fullName()),
+                    before.getOrDefault(replica.key(), -1L) == replica.appliedIndex()
+                            && !replica.awaitsSnapshot());
+            Invariant.check(
+                    !lag.standsStill() || !hasAllEntries(replica),
+                    () -> "with all healed " + lag.words() + ", and has the rest in its log");
+            lagging.merge(
+                    replica.cluster().name(),
+                    lag,
+                    (first, next) -> first.standsStill() || !next.standsStill() ? first : next);
+        }));
         return lagging;
     }
 
@@ -118,7 +127,8 @@ public final class Convergence {
                                 && !node.isAskedToDrain())
                         .flatMap(node ->
                                 cluster.versionOrder().toServe(node.name(), node.binary()).stream()
-                                        .filter(name -> !node.hasSqlServer(name))
+                                        .filter(name ->
+                                                !node.hasSqlServer(name) || !node.serves(name))
                                         .map(name ->
                                                 node.name() + " runs no SQL server of " + name)))
                 .findFirst();

@@ -4,6 +4,7 @@ import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.budget.Convergence;
 import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;
@@ -70,14 +71,24 @@ public final class WatchedChecks {
      *
      * @param lagging a replica that has not caught up
      */
-    public Finding safety(SimulationInvariants invariants, Optional<String> lagging) {
+    public Finding safety(SimulationInvariants invariants, Optional<Convergence.Lag> lagging) {
         return invariants
                 .differentRows()
                 .map(found ->
                         new Finding(Outcome.BROKEN, found.told(), sinceZero.apply(found.atNanos())))
-                .or(() -> lagging.map(lag -> Finding.unknown(
-                        "with all healed " + lag + ", so its rows were not compared")))
+                .or(() -> lagging.map(lag -> uncompared(lag, invariants.checkCount())))
                 .orElseGet(() -> watched(invariants.checkCount()));
+    }
+
+    private static Finding uncompared(Convergence.Lag lag, long checkCount) {
+        return lag.standsStill()
+                ? Finding.unknown(
+                        "with all healed " + lag.words() + ", so its rows were not compared")
+                : new Finding(
+                        Outcome.HELD,
+                        watched(checkCount).detail() + "; " + lag.words()
+                                + " and still catches up, so its rows were not compared",
+                        OptionalLong.empty());
     }
 
     /** Of a watch that ends the run when it finds something. */
