@@ -38,7 +38,7 @@ public final class TenantIsolation {
     private final TreeMap<String, TenantId> idsByName = new TreeMap<>();
     /** By machine, then name: of the servers that run, once each has said whose it is. */
     private final TreeMap<String, TreeMap<String, TenantId>> idsByMachine = new TreeMap<>();
-    /** Names of which a server has stopped: the next one may be another virtual cluster's. */
+    /** Names of which a server has ended: the next one may be another virtual cluster's. */
     private final Set<String> stopped = new TreeSet<>();
 
     private final TreeMap<TenantId, Keys> keys = new TreeMap<>();
@@ -101,9 +101,16 @@ public final class TenantIsolation {
             idsByName.put(started.name(), started.tenant());
             serversOf(host).put(started.name(), started.tenant());
         } else if (change instanceof SqlServerChange.TenantStopped ended && isOurs.test(host)) {
-            stopped.add(ended.name());
-            serversOf(host).remove(ended.name());
+            ended(host, ended.name());
+        } else if (change instanceof SqlServerChange.TenantCrashed failed && isOurs.test(host)) {
+            // If its service is stopped before it is started again, it says nothing more.
+            ended(host, failed.name());
         }
+    }
+
+    private void ended(String host, String server) {
+        stopped.add(server);
+        serversOf(host).remove(server);
     }
 
     private TreeMap<String, TenantId> serversOf(String host) {
