@@ -106,8 +106,10 @@ public sealed interface WorkloadSpec {
      * @param lists rows, at least 1
      * @param txnLengthMax statements of a transaction at most, at least 1
      * @param think time between two statements of a transaction
+     * @param writesMax about so many appends a list gets before another takes its place, at least 1
      */
-    record Append(int lists, int txnLengthMax, Latency.Uniform think) implements WorkloadSpec {
+    record Append(int lists, int txnLengthMax, Latency.Uniform think, int writesMax)
+            implements WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.APPEND;

@@ -69,7 +69,7 @@ public final class Translation {
         return new LoadConfig(
                 load.name(),
                 load.virtualCluster(),
-                workload(load.name(), load.workload()),
+                workload(load),
                 load.clients(),
                 new Schedule(
                         arrivals.model() == Arrivals.Model.CLOSED,
@@ -153,7 +153,9 @@ public final class Translation {
     }
 
     /** The workload a load asks for, on a table that is called as the load. */
-    private static Workload workload(String table, WorkloadSpec spec) {
+    private static Workload workload(LoadSpec load) {
+        String table = load.name();
+        WorkloadSpec spec = load.workload();
         if (spec instanceof WorkloadSpec.Kv kv) {
             return new KvWorkload(
                     table,
@@ -183,7 +185,11 @@ public final class Translation {
             return new AppendWorkload(
                     table,
                     new AppendWorkload.Options(
-                            append.lists(), append.txnLengthMax(), append.think()));
+                            append.lists(),
+                            append.txnLengthMax(),
+                            append.think(),
+                            append.writesMax(),
+                            load.clients()));
         }
         if (spec instanceof WorkloadSpec.Own own) {
             return OwnClass.workloadOf(own.className());

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Transactions that read lists and append to them, one row a list: who reads a list sees in which
@@ -23,6 +25,10 @@ import java.util.stream.IntStream;
  *
  * <p>Half of the lists have keys below zero. Where the table has an even number of ranges they lie
  * in two of them; a transaction that writes keeps to one half, as one that writes has to.
+ *
+ * <p>Each read has a whole list, so a history would grow with the square of its time. As in Elle,
+ * lists are retired: each client goes on to the next generation of them, farther from zero, after
+ * so many of its operations. Decision: {@code docs/decisions/0418-long-runs.md}.
  */
 public final class AppendWorkload implements Workload {
     /** Statements of a hundred that append. Source: Jepsen appends and reads evenly. */
@@ -37,18 +43,33 @@ public final class AppendWorkload implements Workload {
     /** As SQL has it. */
     private final String table;
 
+    /** Each element once, however often it is read. */
+    private final Map<String, String> elements = new LinkedHashMap<>();
+
+    /** The last that an operation was made for, from 0. */
+    private long lastGeneration;
+
     /**
      * How the load looks.
      *
      * @param lists number of lists, at least 1
      * @param lengthMax statements of a transaction at most, without BEGIN and COMMIT; at least 1
      * @param think time between two statements of a transaction
+     * @param writesMax about so many appends a list gets, at least 1
+     * @param clients of the load, at least 1
      */
-    public record Options(int lists, int lengthMax, Latency think) {
+    public record Options(int lists, int lengthMax, Latency think, int writesMax, int clients) {
         public Options {
-            if (lists < 1 || lengthMax < 1) {
-                throw new IllegalArgumentException("append needs lists and max_txn_length >= 1");
+            if (lists < 1 || lengthMax < 1 || writesMax < 1 || clients < 1) {
+                throw new IllegalArgumentException(
+                        "append needs lists, max_txn_length, max_writes_per_key and clients >= 1");
             }
+        }
+
+        /** Operations of each client on one generation of lists. */
+        private long generationLength() {
+            double appendsEach = (1 + lengthMax) / 2.0 * APPEND_PERCENT / 100;
+            return (long) Math.ceil((double) writesMax * lists / (clients * appendsEach));
         }
     }
 
@@ -87,7 +108,9 @@ public final class AppendWorkload implements Workload {
                 .mapToObj(statement -> random.nextInt(100))
                 .toList();
         boolean writes = kinds.stream().anyMatch(kind -> kind < APPEND_PERCENT);
-        List<Long> keys = writes ? half(random) : keys();
+        long generation = number / options.generationLength();
+        lastGeneration = Math.max(lastGeneration, generation);
+        List<Long> keys = writes ? half(keys(generation), random) : keys(generation);
         List<Action> actions = new ArrayList<>();
         for (int kind : kinds) {
             // People count from 1, as in 'only: 3/17'.
@@ -144,19 +167,27 @@ public final class AppendWorkload implements Workload {
 
     @Override
     public List<ClientOperation> finalReads() {
-        Action all = span(keys());
+        Action all = span(LongStream.rangeClosed(0, lastGeneration)
+                .boxed()
+                .flatMap(generation -> keys(generation).stream())
+                .sorted()
+                .toList());
         return List.of(ClientOperation.read(
                 "read-final", all.sql, all.params, all.asked, all.told::apply));
     }
 
-    /** All keys in order. */
-    private List<Long> keys() {
-        return Int8Keys.aroundZero(options.lists).boxed().toList();
+    /** The keys of a generation, in order. */
+    private List<Long> keys(long generation) {
+        int below = options.lists / 2;
+        return Int8Keys.aroundZero(options.lists)
+                .map(key -> key + generation * (key < 0 ? -below : options.lists - below))
+                .boxed()
+                .toList();
     }
 
-    private List<Long> half(SimRandom random) {
+    private List<Long> half(List<Long> keys, SimRandom random) {
         boolean isBelow = random.nextInt(2) == 0 && options.lists > 1;
-        return keys().stream().filter(key -> key < 0 == isBelow).toList();
+        return keys.stream().filter(key -> key < 0 == isBelow).toList();
     }
 
     private Action append(long key, String element) {
@@ -178,9 +209,18 @@ public final class AppendWorkload implements Workload {
     }
 
     private Action span(List<Long> keys) {
+        String select = "SELECT k, v FROM " + table + " WHERE k BETWEEN ";
+        long first = keys.get(0);
+        long last = keys.get(keys.size() - 1);
+        int below = (int) keys.stream().filter(key -> key < 0).count();
+        boolean hasRetiredBetween = first < 0 && last > 0 && keys.get(below) > 1;
         return new Action(
-                "SELECT k, v FROM " + table + " WHERE k BETWEEN $1 AND $2 ORDER BY k",
-                List.of(keys.get(0), keys.get(keys.size() - 1)),
+                select + "$1 AND $2"
+                        + (hasRetiredBetween ? " UNION ALL " + select + "$3 AND $4" : "")
+                        + " ORDER BY k",
+                hasRetiredBetween
+                        ? List.of(first, keys.get(below - 1), keys.get(below), last)
+                        : List.of(first, last),
                 keys.stream().map(key -> (Object) List.of("r", key)).toList(),
                 rows -> lists(keys, rows));
     }
@@ -191,17 +231,21 @@ public final class AppendWorkload implements Workload {
      *
      * @param keys ascending
      */
-    private static List<Object> lists(List<Long> keys, List<List<Object>> rows) {
+    private List<Object> lists(List<Long> keys, List<List<Object>> rows) {
         Map<Object, List<String>> found = new LinkedHashMap<>();
         int last = -1;
         for (List<Object> row : rows) {
-            int place = keys.indexOf(row.get(0));
+            int place = row.get(0) instanceof Long key ? Collections.binarySearch(keys, key) : -1;
             if (place <= last) {
                 found.put(keys.get(0), List.of("stray row of key " + row.get(0)));
                 break;
             }
             last = place;
-            found.put(row.get(0), List.of(Objects.toString(row.get(1), "NULL").split(",", -1)));
+            found.put(
+                    row.get(0),
+                    Stream.of(Objects.toString(row.get(1), "NULL").split(",", -1))
+                            .map(element -> elements.computeIfAbsent(element, first -> first))
+                            .toList());
         }
         return keys.stream()
                 .map(key -> (Object)

@@ -11,15 +11,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** What the clients of an append load are told to do. */
 class AppendWorkloadTest {
     private static final Latency THINK = new Latency.Uniform(1_000, 2_000);
-    private static final AppendWorkload WORKLOAD =
-            new AppendWorkload("lists", new AppendWorkload.Options(6, 4, THINK));
+    private final AppendWorkload workload =
+            new AppendWorkload("lists", new AppendWorkload.Options(6, 4, THINK, 256, 1));
 
     private final SimRandom random = new SimRandom(1, "append");
 
@@ -34,7 +37,7 @@ class AppendWorkloadTest {
         TreeSet<Long> lists = new TreeSet<>();
         TreeSet<Long> sidesOfReads = new TreeSet<>();
         for (int number = 0; number < 500; number++) {
-            List<List<?>> steps = steps(WORKLOAD.next(0, number, random));
+            List<List<?>> steps = steps(workload.next(0, number, random));
             TreeSet<Long> sides = steps.stream()
                     .map(step -> Long.signum((Long) step.get(1)) * 1L)
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -49,11 +52,30 @@ class AppendWorkloadTest {
         assertThat(sidesOfReads).containsExactly(-1L, 1L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "5", "6"})
+    void no_list_grows_far_beyond_its_limit_and_the_final_read_has_all(int lists) {
+        AppendWorkload limited =
+                new AppendWorkload("lists", new AppendWorkload.Options(lists, 4, THINK, 40, 3));
+        Map<Object, Integer> appends = new TreeMap<>();
+        for (int i = 0; i < 6_000; i++) {
+            steps(limited.next(i % 3, i / 3, random)).stream()
+                    .filter(step -> step.get(0).equals("append"))
+                    .forEach(step -> appends.merge(step.get(1), 1, Integer::sum));
+        }
+
+        assertThat(Collections.max(appends.values())).isBetween(40, 80);
+        assertThat(steps(limited.finalReads().get(0)))
+                .map(step -> (Object) step.get(1))
+                .doesNotHaveDuplicates()
+                .containsAll(appends.keySet());
+    }
+
     @Test
     void clients_think_between_all_statements_of_a_transaction() {
-        ClientOperation operation = WORKLOAD.next(0, 0, random);
+        ClientOperation operation = workload.next(0, 0, random);
         while (!operation.isTransaction()) {
-            operation = WORKLOAD.next(0, 0, random);
+            operation = workload.next(0, 0, random);
         }
         List<String> sent = new ArrayList<>();
         Step step = operation.first();
@@ -78,7 +100,7 @@ class AppendWorkloadTest {
 
     @Test
     void a_list_without_a_row_was_read_as_empty() {
-        ClientOperation all = WORKLOAD.finalReads().get(0);
+        ClientOperation all = workload.finalReads().get(0);
         Step.Result result =
                 (Step.Result) all.first().then().apply(List.of(List.of(-1L, "1/1a,2/4b")));
         assertThat((List<?>) result.value())
@@ -91,7 +113,7 @@ class AppendWorkloadTest {
     @CsvSource({"-1, -1", "2, 1", "1, 7"})
     void a_row_twice_or_out_of_order_or_not_asked_for_is_an_element_that_nobody_appended(
             long first, long second) {
-        ClientOperation all = WORKLOAD.finalReads().get(0);
+        ClientOperation all = workload.finalReads().get(0);
         Step.Result result = (Step.Result)
                 all.first().then().apply(List.of(List.of(first, "1/1a"), List.of(second, "2/1a")));
         assertThat((List<?>) result.value())

@@ -117,7 +117,8 @@ final class LoadBinder {
                 new WorkloadSpec.Append(
                         fields.value(WorkloadKeys.LISTS),
                         fields.value(WorkloadKeys.MAX_TXN_LENGTH),
-                        fields.value(WorkloadKeys.THINK));
+                        fields.value(WorkloadKeys.THINK),
+                        fields.value(WorkloadKeys.MAX_WRITES_PER_KEY));
             case OWN -> new WorkloadSpec.Own(workload.word());
         };
     }

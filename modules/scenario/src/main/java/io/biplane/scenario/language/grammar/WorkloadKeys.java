@@ -75,6 +75,11 @@ public final class WorkloadKeys {
             new Drawable<>(Quantities.count("txn-length", 1, 100)),
             "4",
             "Statements of a transaction at most, without BEGIN and COMMIT (append).");
+    public static final SchemaKey<Integer> MAX_WRITES_PER_KEY = defaulted(
+            "max_writes_per_key",
+            new Drawable<>(Quantities.count("writes", 1, 1_000_000)),
+            "256",
+            "About so many appends a list gets; then clients go on with new lists, as each read has a whole one (append).");
     public static final SchemaKey<Latency.Uniform> THINK = defaulted(
             "think",
             Quantities.LATENCY,
@@ -94,6 +99,7 @@ public final class WorkloadKeys {
             SCHEMA_CHANGE_PERCENT,
             LISTS,
             MAX_TXN_LENGTH,
+            MAX_WRITES_PER_KEY,
             THINK);
 
     private WorkloadKeys() {}
@@ -117,7 +123,7 @@ public final class WorkloadKeys {
             case KV -> List.of(READ_PERCENT, SPAN_PERCENT, STATEMENTS, KEYS, VALUE_BYTES);
             case BANK -> List.of(ACCOUNTS);
             case RECORDS -> List.of(READ_PERCENT, ROWS, SECONDARY_INDEX, SCHEMA_CHANGE_PERCENT);
-            case APPEND -> List.of(LISTS, MAX_TXN_LENGTH, THINK);
+            case APPEND -> List.of(LISTS, MAX_TXN_LENGTH, MAX_WRITES_PER_KEY, THINK);
             case OWN -> List.of();
         };
     }
