@@ -29,7 +29,9 @@ import io.biplane.storage.engine.WriteBatch;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The replicas of a store: starts them, knows them, buries them. Part of the store's actor. */
 final class Replicas {
@@ -41,6 +43,9 @@ final class Replicas {
     private final StoreSetup setup;
     private final ReplicaNode node;
     private final TreeMap<RangeId, Hosted> hosted = new TreeMap<>();
+
+    /** Ranges whose replica here was a learner at the last look. */
+    private final Set<RangeId> learners = new TreeSet<>();
     /** Of how many ranges this node holds the lease, as far as its replicas have reported. */
     private int leases;
 
@@ -116,13 +121,24 @@ final class Replicas {
         checkMemberships();
     }
 
-    /** Lets the replicas that know no leader ask whether they still belong to their ranges. */
+    /**
+     * Lets the replicas that know no leader ask whether they still belong to their ranges; and
+     * those that are learners for the second time in a row, as they never campaign and so never
+     * forget theirs.
+     */
     void checkMemberships() {
+        Set<RangeId> wereLearners = new TreeSet<>(learners);
+        learners.clear();
         for (Hosted known : hosted.values()) {
             boolean hasLeader = known.status()
                     .filter(status -> status.part().leader().isPresent())
                     .isPresent();
-            if (!hasLeader && known.goneBelow().isEmpty()) {
+            Optional<RangeId> asLearner = known.descriptor()
+                    .filter(range -> !range.hasVoterOn(setup.self()))
+                    .map(RangeDescriptor::id);
+            asLearner.ifPresent(learners::add);
+            boolean staysLearner = asLearner.filter(wereLearners::contains).isPresent();
+            if ((!hasLeader || staysLearner) && known.goneBelow().isEmpty()) {
                 known.ref().tell(Replica.CheckMembership.INSTANCE);
             }
         }

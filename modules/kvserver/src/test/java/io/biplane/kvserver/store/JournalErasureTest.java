@@ -6,6 +6,7 @@ import static io.biplane.kvserver.fixture.KvCluster.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.PacketVerdict;
@@ -83,6 +84,45 @@ class JournalErasureTest {
             cluster.run(5 * SECONDS);
 
             assertGone(cluster, node, before);
+        }
+    }
+
+    /** It never campaigns, so it does not forget its leader, as a voter that is left alone does. */
+    @Test
+    void when_aLearnerIsTakenBackUnheard_then_itAsksAndGoes() {
+        try (KvCluster cluster =
+                KvCluster.ready(KvCluster.Spec.of(4).ranges(1).version(24, 1).quickRepairs())) {
+            int node = stranger(cluster);
+            int holder = cluster.leaseholder(KEY).orElseThrow();
+            RangeId range = cluster.rangeOf(KEY);
+            change(cluster, Optional.of(new NodeId(node)), Optional.empty());
+            while (cluster.changes.stream()
+                    .noneMatch(seen -> seen.change() instanceof KvServerChange.SnapshotSent)) {
+                cluster.sim.step();
+            }
+            // It gets its snapshot and hears its leader, which never learns how far it is.
+            Runnable speaks = cluster.silence(node, KEY);
+            cluster.run(2 * SECONDS);
+            assertThat(cluster.replica(node, range).orElseThrow().part().leader())
+                    .isPresent();
+            String name = cluster.host(node).name();
+            var cut = cluster.sim
+                    .network()
+                    .add(
+                            "alone",
+                            packet -> packet.from().equals(name) || packet.to().equals(name)
+                                    ? PacketVerdict.DROP
+                                    : PacketVerdict.PASS);
+            cluster.run(45 * SECONDS);
+            assertThat(cluster.descriptor(holder, range).orElseThrow().isOn(new NodeId(node)))
+                    .isFalse();
+
+            speaks.run();
+            cut.end();
+            cluster.run(30 * SECONDS);
+
+            assertThat(cluster.replica(node, range)).isEmpty();
+            assertThat(cluster.journals(node, range)).isEmpty();
         }
     }
 
