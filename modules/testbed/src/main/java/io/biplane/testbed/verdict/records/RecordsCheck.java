@@ -37,14 +37,23 @@ public final class RecordsCheck {
     /** Operations of a witness that a finding spells out. */
     private static final int SPELLED_MAX = 6;
 
-    /** Each read of all rows makes one for each row. Our choice: some hundred megabytes. */
+    /**
+     * Judged at a time; each read of all rows makes one for each row. Our choice: some hundred
+     * megabytes.
+     */
     private static final int OPERATIONS_MAX = 1_000_000;
+
+    /** Rows are independent, so more are judged in parts: so many at most. Our choice: minutes. */
+    private static final int PARTS_MAX = 64;
 
     /** So many replacements without an answer are no bad luck with a fault. Our choice. */
     private static final int UNANSWERED_MIN = 5;
 
     /** Those that anybody has tried to write; any other row is wrong by itself. */
     private final TreeSet<Long> keys = new TreeSet<>();
+
+    /** Those of them whose operations are judged now. */
+    private final TreeSet<Long> part;
 
     /** Where in the history each row was first given to a write that may have happened. */
     private final Map<String, Long> written = new TreeMap<>();
@@ -61,7 +70,7 @@ public final class RecordsCheck {
     private long reads;
     private long passedOver;
 
-    private RecordsCheck(List<Asked> all, List<Long> known) {
+    private RecordsCheck(List<Asked> all, List<Long> known, List<Long> judged) {
         for (Asked asked : all) {
             boolean writes = !READS.contains(asked.f());
             if (writes && asked.begin().value() instanceof List<?> given && given.size() > 1) {
@@ -77,6 +86,11 @@ public final class RecordsCheck {
                 .min()
                 .orElse(Span.NEVER);
         keys.retainAll(new TreeSet<>(known));
+        part = new TreeSet<>(judged);
+        part.retainAll(keys);
+        all.stream()
+                .filter(RecordsCheck::replacesTable)
+                .forEach(change -> replacements.add(settled(change, all)));
     }
 
     /**
@@ -85,36 +99,55 @@ public final class RecordsCheck {
      * @param keys all that rows can have, in order
      */
     public static Finding check(List<HistoryEvent> history, List<Long> keys) {
-        return FirstViolation.in(history, events -> judge(events, keys));
+        return check(history, keys, OPERATIONS_MAX);
     }
 
-    private static Finding judge(List<HistoryEvent> history, List<Long> keys) {
-        List<Asked> all = Asked.of(history);
-        RecordsCheck check = new RecordsCheck(all, keys);
-        all.stream()
-                .filter(RecordsCheck::replacesTable)
-                .forEach(change -> check.replacements.add(settled(change, all)));
-        for (Asked asked : all) {
-            if (check.operations.size() > OPERATIONS_MAX) {
-                return Finding.unknown("its reads have seen more than " + OPERATIONS_MAX
-                        + " rows; take fewer rows, or a shorter run");
+    static Finding check(List<HistoryEvent> history, List<Long> keys, int operationsMax) {
+        return FirstViolation.in(
+                history, events -> new Parts(Asked.of(events), keys, operationsMax).judge(keys, 1));
+    }
+
+    /** Halves the rows until the operations of each part are few enough. */
+    private record Parts(List<Asked> all, List<Long> keys, int operationsMax) {
+        /** @param parts of how many such parts this is one */
+        Finding judge(List<Long> part, int parts) {
+            Optional<Finding> whole = new RecordsCheck(all, keys, part).judge(all, operationsMax);
+            if (whole.isPresent() || parts >= PARTS_MAX || part.size() < 2) {
+                return whole.orElseGet(() -> Finding.unknown(
+                        "its reads have seen too many rows; take fewer rows, or a shorter run"));
             }
-            Optional<String> problem = check.take(asked);
+            Finding first = judge(part.subList(0, part.size() / 2), 2 * parts);
+            if (first.outcome() == Outcome.BROKEN) {
+                return first;
+            }
+            Finding second = judge(part.subList(part.size() / 2, part.size()), 2 * parts);
+            return second.outcome() == Outcome.HELD ? first : second;
+        }
+    }
+
+    /** Empty when there are too many operations. */
+    private Optional<Finding> judge(List<Asked> all, int operationsMax) {
+        for (Asked asked : all) {
+            if (operations.size() > operationsMax) {
+                return Optional.empty();
+            }
+            Optional<String> problem = take(asked);
             if (problem.isPresent()) {
-                return Finding.broken(problem.get(), asked.span().returnedAtNanos())
-                        .shownBy(List.of(asked.begin()));
+                return Optional.of(Finding.broken(problem.get(), asked.span().returnedAtNanos())
+                        .shownBy(List.of(asked.begin())));
             }
         }
-        Finding found = check.inOrder();
+        Finding found = inOrder();
         List<Asked> changes = all.stream().filter(RecordsCheck::replacesTable).toList();
         boolean isBlind = changes.size() >= UNANSWERED_MIN
                 && changes.stream().noneMatch(Asked::isOk)
-                && check.passedOver > check.reads;
-        return found.outcome() == Outcome.HELD && isBlind
-                ? Finding.unknown(
-                        "none of " + changes.size()
-                                + " replacements of the table was acknowledged, and most reads may have met one")
-                : found;
+                && passedOver > reads;
+        return Optional.of(
+                found.outcome() == Outcome.HELD && isBlind
+                        ? Finding.unknown(
+                                "none of " + changes.size()
+                                        + " replacements of the table was acknowledged, and most reads may have met one")
+                        : found);
     }
 
     /** A {@code DROP} of its own that nobody has heard of again may take the table at any time. */
@@ -172,7 +205,7 @@ public final class RecordsCheck {
                 // Of unknown outcome and followed by a certain one, it adds nothing to that.
                 if (replacesTable(given)
                         && (given.isOk() || mayGoOn(given) || isNeverSettled(given))) {
-                    keys.forEach(key -> add(asked, RowModel.CLEAR, key, Nil.NIL, Nil.NIL));
+                    part.forEach(key -> add(asked, RowModel.CLEAR, key, Nil.NIL, Nil.NIL));
                 }
             }
             default -> {
@@ -235,7 +268,7 @@ public final class RecordsCheck {
         reads++;
         Map<Long, Object> seen = new TreeMap<>();
         rows.forEach(row -> seen.putIfAbsent(row.key(), row.value()));
-        for (long key : keys.subSet(first, true, Math.max(first, last), true)) {
+        for (long key : part.subSet(first, true, Math.max(first, last), true)) {
             add(asked, RowModel.READ, key, Nil.NIL, seen.getOrDefault(key, Nil.NIL));
         }
     }
@@ -244,7 +277,7 @@ public final class RecordsCheck {
         long first = (Long) answer.get(0);
         long last = (Long) answer.get(1);
         String value = (String) answer.get(2);
-        for (long key : keys) {
+        for (long key : part) {
             if (key == first) {
                 add(asked, RowModel.PUT, key, value, Nil.NIL);
             } else if (key > first && key <= last) {
@@ -272,6 +305,9 @@ public final class RecordsCheck {
     }
 
     private void add(Asked asked, String f, long key, Object written, Object result) {
+        if (keys.contains(key) && !part.contains(key)) {
+            return;
+        }
         invocations.put(asked.span().invokeIndex(), asked.begin());
         operations.add(new Operation(
                 operations.size(),

@@ -11,6 +11,8 @@ import io.biplane.testbed.verdict.SpanCounts;
 import io.biplane.testbed.workload.RecordsWorkload;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,28 @@ class RecordsCheckTest {
         assertThat(found().detail())
                 .isEqualTo("2 reads, and 0 replacements of the table, fit the changes of each row");
         assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+    }
+
+    /** Thirty reads of rows, and twelve at a time. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void when_rowsAreTooManyToBeJudgedAtOnce_then_eachIsJudgedAllTheSame(long lost) {
+        KEYS.forEach(key -> ran("insert", List.of(key, "0-" + key), List.of(key, "0-" + key)));
+        List<List<Object>> rows = KEYS.stream().map(key -> row(key, "0-" + key)).toList();
+        for (int i = 0; i < 10; i++) {
+            ran("scan", List.of(1L, 3L), rows);
+        }
+        assertThat(RecordsCheck.check(events, KEYS, 12)).isEqualTo(found());
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+        assertThat(RecordsCheck.check(events, KEYS, 5).outcome()).isEqualTo(Outcome.UNKNOWN);
+
+        ran(
+                "scan",
+                List.of(1L, 3L),
+                rows.stream().filter(row -> !row.get(0).equals(lost)).toList());
+
+        assertThat(RecordsCheck.check(events, KEYS, 12).detail())
+                .startsWith("row " + lost + ": there is no order");
     }
 
     @Test
