@@ -15,6 +15,7 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,15 @@ import java.util.stream.Collectors;
 public final class Summary {
     /** From this share of a machine on, requests wait for it. Our choice. */
     private static final double BUSY_SHARE = 0.5;
+
+    /** By errors, then by the slowest answer. */
+    private static final Comparator<List<OperationTotal>> BY_HARM = Comparator.comparingLong(
+                    (List<OperationTotal> totals) ->
+                            totals.stream().mapToLong(OperationTotal::errors).sum())
+            .thenComparingLong(totals -> totals.stream()
+                    .mapToLong(total -> total.response().maxNanos())
+                    .max()
+                    .orElse(0));
 
     private final Style style;
     private final boolean full;
@@ -153,10 +163,8 @@ public final class Summary {
                 "p99(ms)",
                 "pMax(ms)",
                 "service p99"));
-        for (Phase phase : variant.traffic().phases()) {
-            if (phase.operations().stream().noneMatch(Summary::wasAnyDue)) {
-                continue; // a moment between two steps
-            }
+        Worst<Phase> worst = worstPhases(variant);
+        for (Phase phase : worst.shown()) {
             line("    " + style.plain(phase.name()) + "   "
                     + style.dim(Rows.window(phase.fromNanos(), phase.untilNanos())));
             for (OperationTotal total : phase.operations()) {
@@ -172,6 +180,18 @@ public final class Summary {
                         figure(total.service(), total.service().p99Nanos())));
             }
         }
+        worst.rest("phases", "results.csv").ifPresent(this::line);
+    }
+
+    /** With the usual one to hold them against, and without moments between two steps. */
+    private static Worst<Phase> worstPhases(VariantResult variant) {
+        Optional<Phase> usual = variant.traffic().usual();
+        return Worst.of(
+                variant.traffic().phases().stream()
+                        .filter(phase -> phase.operations().stream().anyMatch(Summary::wasAnyDue))
+                        .toList(),
+                Comparator.comparing((Phase phase) -> usual.equals(Optional.of(phase)))
+                        .thenComparing(Phase::operations, BY_HARM));
     }
 
     /** Milliseconds; of no operations a dash. */
@@ -189,7 +209,10 @@ public final class Summary {
             return;
         }
         block("CAUSES");
-        for (Outage outage : outages) {
+        Worst<Outage> worst = Worst.of(
+                outages,
+                Comparator.comparingLong(outage -> outage.untilNanos() - outage.fromNanos()));
+        for (Outage outage : worst.shown()) {
             line(Rows.format(
                     "    %s had no answer from %s to %s:",
                     outage.load(), Rows.time(outage.fromNanos()), Rows.time(outage.untilNanos())));
@@ -200,6 +223,7 @@ public final class Summary {
                 line("      " + style.plain(link.text()));
             }
         }
+        worst.rest("outages", "results.json").ifPresent(this::line);
         int width = variant.course().series().stream()
                 .mapToInt(series -> series.label().length())
                 .reduce(16, Math::max);
@@ -234,7 +258,7 @@ public final class Summary {
 
     private static String peak(Series series) {
         return series.points().stream()
-                .max(java.util.Comparator.comparingLong(Series.Point::count))
+                .max(Comparator.comparingLong(Series.Point::count))
                 .map(point ->
                         Rows.format("most at %s (%d)  ", Rows.time(point.atNanos()), point.count()))
                 .orElse("");

@@ -14,6 +14,7 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,13 @@ public final class MetricsReport implements ReportWriter {
                     .map(OfVariant::clusterOf)
                     .distinct()
                     .forEach(this::cluster);
-            result.course().faults().stream().filter(FaultWindow::lasting).forEach(this::fault);
+            Map<String, List<FaultWindow>> byStep = new LinkedHashMap<>();
+            result.course().faults().stream()
+                    .filter(FaultWindow::lasting)
+                    .forEach(fault -> byStep.computeIfAbsent(
+                                    fault.group(), step -> new ArrayList<>())
+                            .add(fault));
+            byStep.forEach(this::step);
         }
 
         private void cluster(String cluster) {
@@ -205,12 +212,20 @@ public final class MetricsReport implements ReportWriter {
             }
         }
 
-        private void fault(FaultWindow fault) {
-            Map<String, String> of = with("step", fault.step());
-            of.put("verb", fault.action().verb());
-            long until = fault.endNanos(result.trace().endedAtNanos());
+        /** One series for all firings of a step, of which there may be one a second. */
+        private void step(String id, List<FaultWindow> firings) {
+            Map<String, String> of = with("step", id);
+            of.put("verb", firings.get(0).action().verb());
+            // By their beginnings, the latest end of all so far.
+            TreeMap<Long, Long> ends = new TreeMap<>();
+            long latest = 0;
+            for (FaultWindow firing : firings) {
+                latest = Math.max(latest, firing.endNanos(result.trace().endedAtNanos()));
+                ends.put(firing.fromNanos(), latest);
+            }
             for (long at : seconds()) {
-                boolean active = fault.fromNanos() <= at && at < until;
+                boolean active =
+                        ends.floorKey(at) != null && at < ends.floorEntry(at).getValue();
                 gauge("biplane_step_active", "Whether a step of the timeline lasts.")
                         .add(of, active ? "1" : "0", timestamp(at));
             }

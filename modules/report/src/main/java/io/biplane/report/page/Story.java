@@ -210,9 +210,9 @@ final class Story {
     private boolean isOfLaterStep(RawSample sample, FaultWindow step) {
         return variant.course().faults().stream()
                 .anyMatch(other -> other.fromNanos() > step.fromNanos()
-                        && mayHaveMet(sample, other)
                         && sample.dueAtNanos() >= other.fromNanos() - BEFORE_STEP_NANOS
-                        && sample.dueAtNanos() <= endOf(other) + BEFORE_STEP_NANOS);
+                        && sample.dueAtNanos() <= endOf(other) + BEFORE_STEP_NANOS
+                        && mayHaveMet(sample, other));
     }
 
     /** Not if it was over before the step, nor if all its machines are of other clusters. */

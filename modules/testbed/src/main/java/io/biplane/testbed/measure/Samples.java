@@ -6,6 +6,8 @@ import io.biplane.testbed.result.OperationTotal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -233,6 +235,24 @@ public final class Samples {
         SampleTotals totals = new SampleTotals();
         addTo(totals, operation, window);
         return totals.of(virtualCluster, load, operation);
+    }
+
+    /** As {@link #total}, for many windows: each costs only what is in it. */
+    public Function<Window, OperationTotal> totals(String operation) {
+        TreeMap<Long, List<Integer>> byMoment = new TreeMap<>();
+        int wanted = wanted(operation);
+        IntStream.range(0, count)
+                .filter(i -> isMeant(wanted, i))
+                .forEach(i -> byMoment.computeIfAbsent(countsAt(i), at -> new ArrayList<>(1))
+                        .add(i));
+        return window -> {
+            SampleTotals totals = new SampleTotals();
+            byMoment.subMap(window.fromNanos(), window.untilNanos()).values().stream()
+                    .flatMap(List::stream)
+                    .forEach(i ->
+                            totals.add(outcome(i), dueAtNanos[i], sentAtNanos[i], doneAtNanos[i]));
+            return totals.of(virtualCluster, load, operation);
+        };
     }
 
     /**

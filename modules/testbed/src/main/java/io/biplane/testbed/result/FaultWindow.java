@@ -1,5 +1,7 @@
 package io.biplane.testbed.result;
 
+import io.biplane.scenario.language.bind.StepIds;
+
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -27,6 +29,11 @@ public record FaultWindow(
         OptionalLong untilNanos) {
     public FaultWindow {
         sides = sides.stream().map(List::copyOf).toList();
+    }
+
+    /** Id of the step as it is written: the same for all its firings. */
+    public String group() {
+        return StepIds.group(step);
     }
 
     /**

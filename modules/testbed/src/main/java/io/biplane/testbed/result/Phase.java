@@ -1,6 +1,11 @@
 package io.biplane.testbed.result;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * A stretch of the run with a name a reader understands: {@code before}, {@code during drain n3},
@@ -31,14 +36,21 @@ public record Phase(
     }
 
     /**
-     * Its name beside the phases of all variants, in which a step may have met other nodes, and
-     * another step the same ones. Where names would part what belongs together, or join what does
-     * not, it is called by its step: {@code during nap#2}.
+     * The name of each among the phases of all variants, in which a step may have met other nodes,
+     * and another step the same ones. Where names would part what belongs together, or join what
+     * does not, it is called by its step: {@code during nap#2}.
      */
-    public String nameAmong(List<Phase> all) {
-        boolean isClear = all.stream()
-                .allMatch(other -> other.name.equals(name) == other.byStep().equals(byStep()));
-        return isClear ? name : byStep();
+    public static Function<Phase, String> namesAmong(List<Phase> all) {
+        Map<String, Set<String>> byName = new TreeMap<>();
+        Map<String, Set<String>> byStep = new TreeMap<>();
+        for (Phase phase : all) {
+            byName.computeIfAbsent(phase.name, name -> new TreeSet<>()).add(phase.byStep());
+            byStep.computeIfAbsent(phase.byStep(), step -> new TreeSet<>()).add(phase.name);
+        }
+        return phase ->
+                byName.get(phase.name).size() == 1 && byStep.get(phase.byStep()).size() == 1
+                        ? phase.name
+                        : phase.byStep();
     }
 
     private String byStep() {

@@ -9,9 +9,9 @@ import io.biplane.testbed.result.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Cuts a run into the stretches a reader thinks in: before, during each step, after it. */
 public final class Phases {
@@ -20,7 +20,19 @@ public final class Phases {
 
     private static final String ALL = "the whole run";
 
-    private Phases() {}
+    private final List<Phase> phases = new ArrayList<>();
+
+    /** How many phases have had each name. */
+    private final Map<String, Integer> named = new TreeMap<>();
+
+    /** Of each load and operation. */
+    private final List<Function<Samples.Window, OperationTotal>> totals;
+
+    private Phases(List<Samples> loads) {
+        totals = loads.stream()
+                .flatMap(samples -> samples.operations().stream().map(samples::totals))
+                .toList();
+    }
 
     /**
      * The phases of a run.
@@ -29,29 +41,23 @@ public final class Phases {
      */
     public static List<Phase> of(
             List<FaultWindow> faults, List<Samples> loads, Samples.Window span) {
-        List<Phase> phases = new ArrayList<>();
+        Phases all = new Phases(loads);
         long endNanos = span.untilNanos();
         long first = faults.stream().mapToLong(FaultWindow::fromNanos).min().orElse(endNanos);
         long reached = Math.min(span.fromNanos(), first);
-        add(phases, Phase.WARM_UP, "", 0, reached, loads);
+        all.add(Phase.WARM_UP, "", 0, reached);
         String quiet = first < endNanos ? Phase.BEFORE : reached > 0 ? AFTER_WARM_UP : ALL;
         String last = "";
         for (FaultWindow fault : inOrder(faults)) {
             if (fault.fromNanos() >= endNanos) {
                 break;
             }
-            add(phases, quiet, last, reached, fault.fromNanos(), loads);
+            all.add(quiet, last, reached, fault.fromNanos());
             long until = fault.lasting()
                     ? Math.min(endNanos, fault.untilNanos().orElse(endNanos))
                     : fault.fromNanos();
             if (fault.lasting()) {
-                add(
-                        phases,
-                        "during " + fault.label(),
-                        fault.step(),
-                        fault.fromNanos(),
-                        until,
-                        loads);
+                all.add("during " + fault.label(), fault.step(), fault.fromNanos(), until);
             }
             if (until >= reached) {
                 quiet = "after " + fault.label();
@@ -59,8 +65,8 @@ public final class Phases {
             }
             reached = Math.max(reached, until);
         }
-        add(phases, quiet, last, reached, endNanos, loads);
-        return phases;
+        all.add(quiet, last, reached, endNanos);
+        return all.phases;
     }
 
     /** The stretches in which nothing was going on and that ended because a step fired. */
@@ -105,33 +111,18 @@ public final class Phases {
                 .toList();
     }
 
-    private static void add(
-            List<Phase> phases,
-            String name,
-            String step,
-            long from,
-            long until,
-            List<Samples> loads) {
+    private void add(String name, String step, long from, long until) {
         if (from >= until) {
             return;
         }
-        List<OperationTotal> totals = new ArrayList<>();
-        for (Samples samples : loads) {
-            for (String operation : samples.operations()) {
-                totals.add(samples.total(operation, new Samples.Window(from, until)));
-            }
-        }
-        phases.add(new Phase(unique(name, phases), step, from, until, totals));
-    }
-
-    /** The same may happen again; readers tell phases apart by their names. */
-    private static String unique(String name, List<Phase> phases) {
-        Set<String> taken =
-                phases.stream().map(Phase::name).collect(Collectors.toCollection(TreeSet::new));
-        String unique = name;
-        for (int number = 2; taken.contains(unique); number++) {
-            unique = name + " (" + number + ")";
-        }
-        return unique;
+        // The same may happen again; readers tell phases apart by their names.
+        int number = named.merge(name, 1, Integer::sum);
+        Samples.Window window = new Samples.Window(from, until);
+        phases.add(new Phase(
+                number == 1 ? name : name + " (" + number + ")",
+                step,
+                from,
+                until,
+                totals.stream().map(total -> total.apply(window)).toList()));
     }
 }

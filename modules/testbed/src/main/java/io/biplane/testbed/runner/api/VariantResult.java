@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * What one variant's run gave.
@@ -192,13 +193,14 @@ public record VariantResult(
         }
     }
 
-    /** Its phases in order, by {@linkplain Phase#nameAmong their names} beside other variants. */
+    /** Its phases in order, by {@linkplain Phase#namesAmong their names} beside other variants. */
     public Map<String, Phase> phasesAmong(List<VariantResult> compared) {
         List<Phase> all = compared.stream()
                 .flatMap(one -> one.traffic().phases().stream())
                 .toList();
         Map<String, Phase> named = new LinkedHashMap<>();
-        traffic.phases().forEach(phase -> named.put(phase.nameAmong(all), phase));
+        Function<Phase, String> names = Phase.namesAmong(all);
+        traffic.phases().forEach(phase -> named.put(names.apply(phase), phase));
         return named;
     }
 
