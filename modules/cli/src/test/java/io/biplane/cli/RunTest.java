@@ -7,8 +7,11 @@ import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -300,6 +303,20 @@ class RunTest {
         assertThat(session.err()).contains("a jar is gone");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void when_theHeapIsFull_then_theRemedyIsNamed(boolean isAmidAnEvent) throws Exception {
+        Session session = session().with((request, observer) -> {
+            OutOfMemoryError full = new OutOfMemoryError("planted");
+            if (isAmidAnEvent) {
+                throw new RunCrashed(request.header().first().variant(), 1, 1, full);
+            }
+            throw full;
+        });
+        assertThat(session.run("run", scenario("1s").toString())).isEqualTo(70);
+        assertThat(session.err()).contains("does not fit into", "BIPLANE_JAVA_OPTS=-Xmx");
+    }
+
     @Test
     void when_theSimulatorFails_then_seedTimeEventAndReplayAreNamedAndTheCodeIs70()
             throws Exception {
@@ -321,5 +338,35 @@ class RunTest {
         assertThat(folder.resolve("store/small/20261123T100000.000Z-s9/biplane.log"))
                 .content()
                 .contains("IllegalStateException");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aStepFiresOften_then_theSummaryHasTheWorstPhases_andTheMetricsOneSeries()
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("often.yaml"), """
+                scenario: many firings
+                horizon: 32s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s } }
+                timeline:
+                  - { between: [2s, 30s], every: 1s, id: nap, pause: n1, for: 200ms }
+                  - { at: 30500ms, id: long, pause: n1, for: 900ms }
+                """);
+        Session session = session();
+
+        assertThat(session.run("run", file.toString(), "-q")).as(session.err()).isZero();
+
+        String phases = session.out().split("PHASES")[1].split("CAUSES")[0];
+        assertThat(phases.lines().filter(line -> line.contains("s to "))).hasSize(40);
+        assertThat(phases)
+                .contains("before", "30.500s to 31.400s")
+                .containsPattern("the worst 40 of \\d+ phases; results.csv has all");
+        assertThat(Files.readAllLines(folder.resolve("store/latest/metrics.om")))
+                .filteredOn(line ->
+                        line.startsWith("biplane_step_active") && line.contains("step=\"nap"))
+                .hasSize(32)
+                .anyMatch(line -> line.contains("} 1 "))
+                .anyMatch(line -> line.contains("} 0 "));
     }
 }

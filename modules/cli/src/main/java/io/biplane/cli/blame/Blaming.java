@@ -91,12 +91,16 @@ final class Blaming {
                     });
             bisection.search(means.moments(), isOfBound ? endNanos : horizonNanos, over, tryFrom);
         }
+        boolean isWhole = !over.getAsBoolean();
         if (bisection.moments().size() < 2) {
             throw new CommandFailure(
                     environment.interruption().isRequested()
                             ? ExitCode.INTERRUPTED
                             : ExitCode.INCONCLUSIVE,
                     "no future was tried to its end; give it a larger --budget");
+        }
+        if (!isWhole && !environment.interruption().isRequested()) {
+            say("the budget has ended before all futures were tried; give a larger --budget");
         }
         long failedNanos = Math.min(baseline.judged().endedAtNanos(), endNanos);
         Around around = Around.of(scenario, judge, bisection.turn(), failedNanos);
@@ -110,7 +114,7 @@ final class Blaming {
                         replay(named.apply(baseline.scenario().variant()), bisection.turn()),
                         written.file().isEmpty(),
                         Optional.of(scenario.horizonNanos()).filter(at -> at < horizonNanos)),
-                !over.getAsBoolean());
+                isWhole);
     }
 
     private Baseline baseline(Failing failing, Optional<String> variant, Means means)

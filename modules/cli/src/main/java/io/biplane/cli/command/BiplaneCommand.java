@@ -255,6 +255,12 @@ public final class BiplaneCommand implements Runnable {
             environment.err().flush();
             return ExitCode.DIVERGED.number();
         }
+        Optional<String> remedy = CommandFailure.remedyIfOutOfMemory(failure);
+        if (remedy.isPresent()) {
+            return onFailure(
+                    new CommandFailure(ExitCode.INTERNAL, "out of memory: " + remedy.get()),
+                    environment);
+        }
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         environment

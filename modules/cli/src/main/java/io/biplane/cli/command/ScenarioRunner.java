@@ -223,7 +223,10 @@ final class ScenarioRunner {
         String variant = crash.variant().label().isEmpty() ? "" : "  variant " + crash.variant();
         return String.join(
                 "\n",
-                "the simulator failed: " + crash.getMessage(),
+                "the simulator failed: " + crash.getMessage()
+                        + CommandFailure.remedyIfOutOfMemory(crash)
+                                .map(remedy -> "\n  remedy   " + remedy)
+                                .orElse(""),
                 "  scenario " + header.file() + variant,
                 "  seed     " + header.first().seed(),
                 "  time     " + crash.place(),

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A command cannot do what it was asked to; the message says why in the user's terms. */
 public final class CommandFailure extends RuntimeException {
@@ -61,5 +64,15 @@ public final class CommandFailure extends RuntimeException {
 
     public ExitCode code() {
         return code;
+    }
+
+    /** What to do about a failure that comes of too little memory; empty for any other. */
+    public static Optional<String> remedyIfOutOfMemory(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(OutOfMemoryError.class::isInstance)
+                .findFirst()
+                .map(full -> "it does not fit into " + (Runtime.getRuntime().maxMemory() >> 20)
+                        + " MiB; give Java more, such as BIPLANE_JAVA_OPTS=-Xmx6g, or take a shorter"
+                        + " horizon, a lower rate or fewer --jobs");
     }
 }

@@ -126,6 +126,7 @@ class BlameTest {
                 "--out",
                 folder.resolve("out.svg").toString());
         assertThat(code).as(session.out() + session.err()).isEqualTo(3);
+        assertThat(session.err()).contains("give a larger --budget");
         assertThat(session.out())
                 .startsWith("{\n")
                 .contains("\"failure\" : \"kv.unavailable < 2s\"", "\"tried\" : 1")

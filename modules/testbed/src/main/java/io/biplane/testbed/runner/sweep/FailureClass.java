@@ -93,6 +93,13 @@ public record FailureClass(Kind kind, String name, String witness)
 
     /** The class of code that threw. */
     public static FailureClass ofException(Throwable failure) {
+        if (failure instanceof OutOfMemoryError) {
+            // Who asked for memory last is chance.
+            return new FailureClass(
+                    Kind.EXCEPTION,
+                    OutOfMemoryError.class.getSimpleName(),
+                    "give Java a larger -Xmx, or make fewer runs at a time");
+        }
         String name = failure instanceof WorkloadFailed own ? own.kind() : thrown(failure);
         return new FailureClass(Kind.EXCEPTION, name, "");
     }

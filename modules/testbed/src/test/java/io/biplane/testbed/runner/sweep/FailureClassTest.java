@@ -155,4 +155,11 @@ class FailureClassTest {
                 signature,
                 new SourcePosition("f", 1, 1, ""));
     }
+
+    @Test
+    void a_heap_that_is_full_is_one_class_wherever_it_shows() {
+        assertThat(FailureClass.ofException(new OutOfMemoryError("Java heap space"))
+                        .toString())
+                .startsWith("OutOfMemoryError: give Java a larger -Xmx");
+    }
 }
