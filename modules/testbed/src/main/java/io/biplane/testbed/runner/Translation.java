@@ -189,7 +189,8 @@ public final class Translation {
                             append.txnLengthMax(),
                             append.think(),
                             append.writesMax(),
-                            load.clients()));
+                            load.clients(),
+                            load.arrivals().model() == Arrivals.Model.CLOSED));
         }
         if (spec instanceof WorkloadSpec.Own own) {
             return OwnClass.workloadOf(own.className());

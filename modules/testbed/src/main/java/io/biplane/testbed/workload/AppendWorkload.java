@@ -49,6 +49,9 @@ public final class AppendWorkload implements Workload {
     /** The last that an operation was made for, from 0. */
     private long lastGeneration;
 
+    /** Operations of a closed load so far. */
+    private long madeCount;
+
     /**
      * How the load looks.
      *
@@ -57,8 +60,10 @@ public final class AppendWorkload implements Workload {
      * @param think time between two statements of a transaction
      * @param writesMax about so many appends a list gets, at least 1
      * @param clients of the load, at least 1
+     * @param isClosed whether each sends its next operation when the last is answered
      */
-    public record Options(int lists, int lengthMax, Latency think, int writesMax, int clients) {
+    public record Options(
+            int lists, int lengthMax, Latency think, int writesMax, int clients, boolean isClosed) {
         public Options {
             if (lists < 1 || lengthMax < 1 || writesMax < 1 || clients < 1) {
                 throw new IllegalArgumentException(
@@ -108,7 +113,9 @@ public final class AppendWorkload implements Workload {
                 .mapToObj(statement -> random.nextInt(100))
                 .toList();
         boolean writes = kinds.stream().anyMatch(kind -> kind < APPEND_PERCENT);
-        long generation = number / options.generationLength();
+        // Clients of a closed load go each at its own pace, and would never meet again.
+        long round = options.isClosed ? madeCount++ / options.clients : number;
+        long generation = round / options.generationLength();
         lastGeneration = Math.max(lastGeneration, generation);
         List<Long> keys = writes ? half(keys(generation), random) : keys(generation);
         List<Action> actions = new ArrayList<>();

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 class AppendWorkloadTest {
     private static final Latency THINK = new Latency.Uniform(1_000, 2_000);
     private final AppendWorkload workload =
-            new AppendWorkload("lists", new AppendWorkload.Options(6, 4, THINK, 256, 1));
+            new AppendWorkload("lists", new AppendWorkload.Options(6, 4, THINK, 256, 1, false));
 
     private final SimRandom random = new SimRandom(1, "append");
 
@@ -55,8 +55,8 @@ class AppendWorkloadTest {
     @ParameterizedTest
     @CsvSource({"1", "5", "6"})
     void no_list_grows_far_beyond_its_limit_and_the_final_read_has_all(int lists) {
-        AppendWorkload limited =
-                new AppendWorkload("lists", new AppendWorkload.Options(lists, 4, THINK, 40, 3));
+        AppendWorkload limited = new AppendWorkload(
+                "lists", new AppendWorkload.Options(lists, 4, THINK, 40, 3, false));
         Map<Object, Integer> appends = new TreeMap<>();
         for (int i = 0; i < 6_000; i++) {
             steps(limited.next(i % 3, i / 3, random)).stream()
@@ -69,6 +69,21 @@ class AppendWorkloadTest {
                 .map(step -> (Object) step.get(1))
                 .doesNotHaveDuplicates()
                 .containsAll(appends.keySet());
+    }
+
+    @Test
+    void a_slow_client_of_a_closed_load_meets_the_lists_of_a_fast_one() {
+        AppendWorkload closed =
+                new AppendWorkload("lists", new AppendWorkload.Options(1, 4, THINK, 40, 2, true));
+        for (int number = 0; number < 1_000; number++) {
+            closed.next(0, number, random);
+        }
+
+        Object fast = steps(closed.next(0, 1_000, random)).get(0).get(1);
+
+        assertThat(steps(closed.next(1, 0, random)).get(0).get(1))
+                .isEqualTo(fast)
+                .isNotEqualTo(1L);
     }
 
     @Test
