@@ -37,8 +37,23 @@ final class OperationCuts {
      * @param every of so many one is left, or more than one where an outage needs them
      */
     List<Operation> sample(LoadSpec load, List<Operation> due, int every) {
-        int most = outageOf(load).map(bound -> strideMax(load, bound)).orElse(every);
-        return most == 1 ? due : Size.sample(load, due, Math.min(every, most));
+        int stride = outageOf(load)
+                .map(bound -> overAllGateways(load, Math.min(every, strideMax(load, bound))))
+                .orElse(every);
+        return stride == 1 ? due : Size.sample(load, due, stride);
+    }
+
+    /**
+     * The largest stride up to one that goes round all clients, which are dealt to the nodes in
+     * turn.
+     */
+    private int overAllGateways(LoadSpec load, int most) {
+        return IntStream.iterate(most, stride -> stride > 1, stride -> stride - 1)
+                .filter(stride -> Size.goesRound(load.clients(), stride))
+                .filter(stride -> baseline.scenario().clusters().stream()
+                        .allMatch(cluster -> Size.goesRound(cluster.founders().size(), stride)))
+                .findFirst()
+                .orElse(1);
     }
 
     /** Leaves out as many as can go; of an outage's, only those before it. */
@@ -58,10 +73,14 @@ final class OperationCuts {
                 .findFirst();
     }
 
-    /** 1 where all stay: a ratio names no time, and a load that is cut has no rate. */
+    /**
+     * Below 2 where all stay: a ratio names no time, and a load that is cut or rises has no one
+     * rate.
+     */
     private int strideMax(LoadSpec load, Threshold bound) {
         if (!(bound.bound() instanceof Bound.Absolute limit)
                 || Size.isInOrder(load)
+                || load.arrivals().rampNanos() > 0
                 || !load.arrivals().only().isEmpty()) {
             return 1;
         }
@@ -70,11 +89,7 @@ final class OperationCuts {
                 ? 1
                 : served(load, kind) / Math.max(1, served(load, Optional.empty()));
         double perSecond = share * load.arrivals().ratePerSecond();
-        int most = (int) (perSecond * limit.limit() / 1e9 / DUE_IN_BOUND);
-        return IntStream.iterate(most, stride -> stride > 1, stride -> stride - 1)
-                .filter(stride -> Size.meetsAllClients(load, stride))
-                .findFirst()
-                .orElse(1);
+        return (int) (perSecond * limit.limit() / 1e9 / DUE_IN_BOUND);
     }
 
     /** How many operations of a kind, or of all, ended well in the run that was found. */

@@ -98,7 +98,7 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
                     .toList();
         }
         int stride = IntStream.iterate(every, next -> next + 1)
-                .filter(next -> meetsAllClients(load, next))
+                .filter(next -> goesRound(load.clients(), next))
                 .findFirst()
                 .orElseThrow();
         return IntStream.range(0, due.size())
@@ -107,11 +107,9 @@ public record Size(long operations, int closedLoads, int steps, long nanos) {
                 .toList();
     }
 
-    /** Whether each so many-th operation of a load goes round all its clients. */
-    public static boolean meetsAllClients(LoadSpec load, int stride) {
-        return BigInteger.valueOf(stride)
-                .gcd(BigInteger.valueOf(load.clients()))
-                .equals(BigInteger.ONE);
+    /** Whether who takes each so many-th of some in a circle meets them all. */
+    public static boolean goesRound(int count, int stride) {
+        return BigInteger.valueOf(stride).gcd(BigInteger.valueOf(count)).equals(BigInteger.ONE);
     }
 
     /** An operation of an open load that comes after all that are due. */
