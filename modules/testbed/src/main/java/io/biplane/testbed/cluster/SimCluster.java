@@ -353,7 +353,8 @@ public final class SimCluster {
      */
     public Optional<SimNode> runSql(
             String virtualCluster, String sql, Consumer<StatementResult> result) {
-        Optional<SimNode> chosen = Availability.toAsk(this, node -> node.serves(virtualCluster));
+        Optional<SimNode> chosen =
+                Availability.toAsk(this, node -> node.served().contains(virtualCluster));
         chosen.ifPresent(node -> node.runSql(virtualCluster, sql, result));
         return chosen;
     }

@@ -337,9 +337,9 @@ public final class SimNode {
         return host().hasActor("/user/virtual-clusters/" + virtualCluster);
     }
 
-    /** Whether that server takes connections: it has begun to, and does not end. */
-    public boolean serves(String virtualCluster) {
-        return cluster.observer().view(name()).served.contains(virtualCluster);
+    /** The virtual clusters whose servers here have begun to serve, and do not end yet. */
+    public List<String> served() {
+        return List.copyOf(cluster.observer().view(name()).served);
     }
 
     /** Makes the SQL server of a virtual cluster on this node fail; tells later whether it has. */

@@ -92,6 +92,7 @@ public final class TenantIsolation {
         } else if (event instanceof TraceEvent.StateChanged changed) {
             onChange(changed.host(), changed.change());
         } else if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
+            stopped.addAll(serversOf(fault.host()).keySet());
             idsByMachine.remove(fault.host());
         }
     }

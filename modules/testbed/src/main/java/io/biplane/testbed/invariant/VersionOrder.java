@@ -51,10 +51,9 @@ public final class VersionOrder {
     private final Map<String, TenantId> ids = new TreeMap<>();
 
     /**
-     * Those that no node served when the system's last finalization began, which so did not wait
-     * for them.
+     * Those that a node served when the system's last finalization began; it waits for no others.
      */
-    private final Set<String> unserved = new TreeSet<>();
+    private Predicate<String> isAwaited = name -> true;
 
     private final VersionGates gates;
     private final InstanceRows instances;
@@ -99,9 +98,9 @@ public final class VersionOrder {
             if (measurement instanceof VersionRead read && isOurs.test(host)) {
                 learn(read);
             } else if (measurement instanceof FinalizationBegun && isOurs.test(host)) {
-                unserved.clear();
-                unserved.addAll(active.keySet());
-                served.values().forEach(unserved::removeAll);
+                Set<String> names = new TreeSet<>();
+                served.values().forEach(names::addAll);
+                isAwaited = names::contains;
             }
         });
         trace.onStateChange(event -> {
@@ -209,7 +208,7 @@ public final class VersionOrder {
         return active.keySet().stream()
                 .filter(name -> !served.isEmpty()
                         && served.values().stream().allMatch(known -> known.contains(name)))
-                .filter(name -> !unserved.contains(name) && !active.get(name).isAtLeast(least))
+                .filter(name -> isAwaited.test(name) && !active.get(name).isAtLeast(least))
                 .findFirst();
     }
 }

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The simulated world of a scenario: the clusters' machines, their clocks, disks and links, and the
@@ -204,6 +205,11 @@ final class World {
     void awaitSettings() {
         for (SimCluster cluster : clusters.all()) {
             for (String name : settings.virtualClusters()) {
+                for (int i = 0;
+                        !agreesOnService(cluster, name) && i < SETTINGS_PATIENCE_SECONDS;
+                        i++) {
+                    simulation.runFor(1_000_000_000L);
+                }
                 Optional<String> behind = behindInSettings(cluster, name);
                 for (int i = 0; behind.isPresent() && i < SETTINGS_PATIENCE_SECONDS; i++) {
                     simulation.runFor(1_000_000_000L);
@@ -216,11 +222,28 @@ final class World {
         }
     }
 
-    /** Nothing can be said of a cluster that does not answer; that is kept in mind. */
+    /** A node that was cut off may still serve what has been dropped. */
+    private static boolean agreesOnService(SimCluster cluster, String virtualCluster) {
+        return members(cluster)
+                        .map(node -> cluster.versionOrder().hasService(node.name(), virtualCluster))
+                        .distinct()
+                        .count()
+                < 2;
+    }
+
+    private static Stream<SimNode> members(SimCluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.isReady() && node.location().isMember());
+    }
+
+    /**
+     * Nothing can be said of a cluster that does not answer; that is kept in mind. A server whose
+     * service is stopped may read no more rows.
+     */
     private Optional<String> behindInSettings(SimCluster cluster, String virtualCluster) {
-        List<String> hosts = cluster.nodes().stream()
-                .filter(node -> node.isReady() && node.location().isMember())
-                .filter(node -> node.hasSqlServer(virtualCluster))
+        List<String> hosts = members(cluster)
+                .filter(node -> node.hasSqlServer(virtualCluster)
+                        && cluster.versionOrder().hasService(node.name(), virtualCluster))
                 .map(SimNode::name)
                 .toList();
         if (hosts.isEmpty() && cluster.nodes().stream().anyMatch(SimNode::isReady)) {

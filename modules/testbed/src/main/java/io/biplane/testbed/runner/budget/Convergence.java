@@ -124,14 +124,21 @@ public final class Convergence {
                 .flatMap(cluster -> cluster.nodes().stream()
                         .filter(node -> node.isReady()
                                 && node.location().isMember()
-                                && !node.isAskedToDrain())
+                                && !node.isAskedToDrain()
+                                && !drainsAServer(cluster, node))
                         .flatMap(node ->
                                 cluster.versionOrder().toServe(node.name(), node.binary()).stream()
-                                        .filter(name ->
-                                                !node.hasSqlServer(name) || !node.serves(name))
+                                        .filter(name -> !node.hasSqlServer(name)
+                                                || !node.served().contains(name))
                                         .map(name ->
                                                 node.name() + " runs no SQL server of " + name)))
                 .findFirst();
+    }
+
+    /** That takes as long as its settings say, and its successor under another name waits. */
+    private static boolean drainsAServer(SimCluster cluster, SimNode node) {
+        return node.served().stream()
+                .anyMatch(name -> !cluster.versionOrder().hasService(node.name(), name));
     }
 
     private static boolean isServed(SimCluster cluster, RangeDescriptor range) {
