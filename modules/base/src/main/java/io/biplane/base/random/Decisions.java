@@ -1,49 +1,102 @@
 package io.biplane.base.random;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The draws of a run as data: recorded while it runs, or prescribed so that an edited list replays.
+ * The draws of a run as data: told or recorded while it runs, or overridden so that an edited list
+ * replays.
  *
- * <p>A prescribed value replaces the drawn one at the same stream and index; draws that are not on
- * the list keep what the seed gives. So a run can be shortened by editing the list (setting a value
- * to 0 takes a fault away) without any other draw shifting. Off by default: then draws are only
+ * <p>An override replaces the drawn value at the same stream and index; draws that are not on the
+ * list keep what the seed gives. So a run can be shortened by editing the list (setting a value to
+ * 0 takes a fault away) without any other draw shifting. Off by default: then draws are only
  * counted.
  */
 public final class Decisions {
-    private final Predicate<String> streams;
-    private final boolean recording;
+    /** Of two overrides of one draw the first by this order counts. */
+    private static final Comparator<DrawOverride> MOST_SPECIFIC = Comparator.comparingInt(
+                    (DrawOverride override) -> -override.streams().length())
+            .thenComparing(DrawOverride::isOfAll)
+            .thenComparing(DrawOverride::streams);
+
+    private final Predicate<String> recordedStreams;
     private final List<Decision> recorded = new ArrayList<>();
-    private final TreeMap<String, TreeMap<Long, Long>> prescribed = new TreeMap<>();
+    private final List<Listener> listeners = new ArrayList<>();
+    private final SortedMap<String, Tap> taps = new TreeMap<>();
+    /** Each key stands for the overrides that are as specific; those are by their first index. */
+    private final SortedMap<DrawOverride, TreeMap<Long, DrawOverride>> overrides =
+            new TreeMap<>(MOST_SPECIFIC);
+
+    private final Set<DrawOverride> taken = new LinkedHashSet<>();
+    private final Map<DrawOverride, Decision> misfits = new LinkedHashMap<>();
     /** Draws of all streams that were opened here, recorded or not. */
     private long drawCount;
 
-    private Decisions(Predicate<String> streams, boolean recording, List<Decision> prescription) {
-        this.streams = streams;
-        this.recording = recording;
-        for (Decision decision : prescription) {
-            prescribed
-                    .computeIfAbsent(decision.stream(), name -> new TreeMap<>())
-                    .put(decision.index(), decision.value());
+    /** Hears of draws as they are made, by the code that draws. */
+    @FunctionalInterface
+    public interface Listener {
+        /**
+         * One draw among two values or more.
+         *
+         * @param decision with the value that is used
+         * @param drawn what the seed gave
+         */
+        void decided(Decision decision, long drawn);
+    }
+
+    private Decisions(Predicate<String> recordedStreams, List<DrawOverride> list) {
+        this.recordedStreams = recordedStreams;
+        for (DrawOverride override : list) {
+            overrides
+                    .computeIfAbsent(override, alike -> new TreeMap<>())
+                    .put(override.first(), override);
         }
     }
 
-    /** Neither records nor prescribes. */
+    /** Neither records nor overrides. */
     public static Decisions off() {
-        return new Decisions(name -> false, false, List.of());
+        return overriding(List.of());
+    }
+
+    /**
+     * Records nothing. Of two overrides of a draw that with the longer name counts, and of two with
+     * one name that which names the draw.
+     *
+     * @param overrides those of one name that name draws have none in common
+     */
+    public static Decisions overriding(List<DrawOverride> overrides) {
+        return new Decisions(name -> false, overrides);
     }
 
     /** Records the streams whose name passes. */
     public static Decisions recording(Predicate<String> streams) {
-        return new Decisions(streams, true, List.of());
+        return new Decisions(streams, List.of());
     }
 
     /** Replays a list, and records what is used, so that the result can be edited again. */
     public static Decisions replaying(Predicate<String> streams, List<Decision> prescription) {
-        return new Decisions(streams, true, prescription);
+        return new Decisions(
+                streams,
+                prescription.stream()
+                        .filter(decision -> streams.test(decision.stream()))
+                        .map(DrawOverride::of)
+                        .toList());
+    }
+
+    /** Tells of each draw from now on; that changes none. */
+    public void onDecision(Listener listener) {
+        listeners.add(listener);
     }
 
     /** What was drawn so far, in order of drawing. */
@@ -59,30 +112,80 @@ public final class Decisions {
         return drawCount;
     }
 
+    /** The index of the next draw of each stream that is open, by name. */
+    public SortedMap<String, Long> nextIndexes() {
+        SortedMap<String, Long> next = new TreeMap<>();
+        taps.forEach((name, tap) -> next.put(name, tap.nextIndex));
+        return Collections.unmodifiableSortedMap(next);
+    }
+
+    /** Whether a draw has taken an override's value. */
+    public boolean isTaken(DrawOverride override) {
+        return taken.contains(override);
+    }
+
+    /** The first draw that could not have an override's value, and has kept the seed's. */
+    public Optional<Decision> misfit(DrawOverride override) {
+        return Optional.ofNullable(misfits.get(override));
+    }
+
     /** Opens a stream under these decisions. */
     public SimRandom open(long seed, String name) {
-        boolean wanted = streams.test(name) && (recording || prescribed.containsKey(name));
-        return new SimRandom(seed, name, wanted ? tap(name) : this::count);
+        Tap tap = new Tap(name);
+        taps.put(name, tap);
+        return new SimRandom(seed, name, tap);
     }
 
-    private long count(long bound, long drawn) {
-        if (bound != 1) {
-            drawCount++;
+    /** Sees the draws of one stream. */
+    private final class Tap implements DrawTap {
+        private final String stream;
+        private final boolean isRecorded;
+        /** Its overrides, the most specific first. */
+        private final List<TreeMap<Long, DrawOverride>> own = new ArrayList<>();
+
+        private long nextIndex;
+
+        Tap(String stream) {
+            this.stream = stream;
+            this.isRecorded = recordedStreams.test(stream);
+            overrides.forEach((alike, byFirst) -> {
+                if (DrawOverride.isNameOf(alike.streams(), stream)) {
+                    own.add(byFirst);
+                }
+            });
         }
-        return drawn;
-    }
 
-    private DrawTap tap(String name) {
-        TreeMap<Long, Long> values = prescribed.getOrDefault(name, new TreeMap<>());
-        long[] nextIndex = {0};
-        return (bound, drawn) -> {
-            long index = nextIndex[0]++;
-            long used = values.getOrDefault(index, drawn);
-            if (bound > 0 && (used < 0 || used >= bound)) {
-                used = drawn;
+        @Override
+        public long onDraw(long bound, long drawn) {
+            long index = nextIndex++;
+            long used = own.isEmpty() || bound == 1 ? drawn : overridden(index, bound, drawn);
+            if (isRecorded) {
+                recorded.add(new Decision(stream, index, bound, used));
             }
-            recorded.add(new Decision(name, index, bound, used));
-            return count(bound, used);
-        };
+            if (bound != 1) {
+                drawCount++;
+                for (int i = 0; i < listeners.size(); i++) {
+                    listeners.get(i).decided(new Decision(stream, index, bound, used), drawn);
+                }
+            }
+            return used;
+        }
+
+        private long overridden(long index, long bound, long drawn) {
+            for (TreeMap<Long, DrawOverride> byFirst : own) {
+                Map.Entry<Long, DrawOverride> before = byFirst.floorEntry(index);
+                if (before != null && index <= before.getValue().last()) {
+                    DrawOverride override = before.getValue();
+                    OptionalLong value = override.value().below(bound);
+                    if (value.isPresent()) {
+                        taken.add(override);
+                    } else {
+                        misfits.putIfAbsent(override, new Decision(stream, index, bound, drawn));
+                    }
+                    return value.orElse(drawn);
+                }
+            }
+            return drawn;
+        }
     }
 }

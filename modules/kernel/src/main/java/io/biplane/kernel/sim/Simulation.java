@@ -159,6 +159,16 @@ public final class Simulation implements AutoCloseable {
         return loop.nowNanos();
     }
 
+    /** As {@link #nowNanos}, with the processor time that the running task has taken so far. */
+    public long taskNowNanos() {
+        return loop.running() instanceof SimProcess process ? process.taskNowNanos() : nowNanos();
+    }
+
+    /** The machine whose task runs; empty between tasks. */
+    public String runningHost() {
+        return loop.running() instanceof SimProcess process ? process.hostName() : "";
+    }
+
     /** Tasks and events carried out so far. */
     public long eventCount() {
         return loop.stepCount();
@@ -356,7 +366,7 @@ public final class Simulation implements AutoCloseable {
         return List.copyOf(firings);
     }
 
-    /** The recorded draws; empty unless the simulation was built to record. */
+    /** Its draws, which are recorded only if it was built to record. */
     public Decisions decisions() {
         return decisions;
     }

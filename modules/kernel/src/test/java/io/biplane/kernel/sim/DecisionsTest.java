@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.Decision;
 import io.biplane.base.random.Decisions;
+import io.biplane.base.random.DrawOverride;
+import io.biplane.base.random.DrawOverride.Exact;
 import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.network.PacketVerdict;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 class DecisionsTest {
     private static final long MS = 1_000_000;
@@ -92,6 +97,49 @@ class DecisionsTest {
         assertThat(edited).isNotEqualTo(recorded.decisions());
         Outcome replayed = run(5, Decisions.replaying(name -> true, edited));
         assertThat(replayed.arrived()).isEqualTo(recorded.arrived() + 1);
+    }
+
+    private static List<Long> draws(Decisions decisions, String stream) {
+        SimRandom random = decisions.open(5, stream);
+        return Stream.generate(() -> random.nextLong(1_000)).limit(6).toList();
+    }
+
+    @Test
+    void the_longest_name_gives_a_draw_its_value_and_a_numbered_override_goes_first() {
+        Decisions decisions = Decisions.overriding(List.of(
+                DrawOverride.ofAll("tcp", new Exact(0)),
+                new DrawOverride("tcp", 1, 4, new Exact(1)),
+                new DrawOverride("tcp.n1-n2", 2, 3, new Exact(2)),
+                DrawOverride.ofAll("tcp.n1-n3", new Exact(3))));
+
+        assertThat(draws(decisions, "tcp.n1-n2")).containsExactly(0L, 1L, 2L, 2L, 1L, 0L);
+        assertThat(draws(decisions, "tcp.n1-n20")).containsExactly(0L, 1L, 1L, 1L, 1L, 0L);
+        assertThat(draws(decisions, "tcp.n1-n3")).containsOnly(3L);
+        assertThat(draws(decisions, "tcpx")).isEqualTo(draws(Decisions.off(), "tcpx"));
+    }
+
+    @Test
+    void a_value_that_cannot_come_leaves_the_seeds_and_is_remembered() {
+        DrawOverride tooLarge = new DrawOverride("disk", 2, 3, new Exact(1_000));
+        Decisions decisions = Decisions.overriding(List.of(tooLarge));
+
+        assertThat(draws(decisions, "disk")).isEqualTo(draws(Decisions.off(), "disk"));
+        assertThat(decisions.isTaken(tooLarge)).isFalse();
+        assertThat(decisions.misfit(tooLarge).map(Decision::index)).contains(2L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 2, 0",
+        "50, 2, 0",
+        "100, 2, 1",
+        "90, 1001, 900",
+        "100, 9223372036854775807, 9223372036854775806",
+        "0, 0, -9223372036854775808",
+        "100, 0, 9223372036854775807"
+    })
+    void a_percentage_lies_between_the_least_and_the_greatest(int percent, long bound, long value) {
+        assertThat(new DrawOverride.Percent(percent).below(bound)).hasValue(value);
     }
 
     @Test
