@@ -44,7 +44,7 @@ import java.util.function.Supplier;
         name = "replay",
         description =
                 "Run a past run's folder, a recorded demo, or a scenario file with a seed, again. "
-                        + "The trace of a folder or a demo is compared. With --until or --step, "
+                        + "The trace of a folder or a demo is compared. With --until, --step or --decisions, "
                         + "look at a stretch of it.")
 final class ReplayCommand implements Callable<Integer> {
     private final CliEnvironment environment;
@@ -104,6 +104,10 @@ final class ReplayCommand implements Callable<Integer> {
 
     private ExitCode replaySession() {
         scenarioFlags.refuseFor(target);
+        if (!inspectFlags.streams().isEmpty()) {
+            throw CommandFailure.usage("--decisions lists those of a scenario, and " + target
+                    + " is a recorded demo; --step shows its events");
+        }
         Stepping.through(environment, consoleFlags.style(environment), this::replaySession);
         return environment.interruption().isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
@@ -170,7 +174,7 @@ final class ReplayCommand implements Callable<Integer> {
     private ExitCode inspect(ScenarioFile file, List<String> again) throws InvalidScenario {
         if (runFlags.isJson()) {
             throw CommandFailure.usage("--format json prints the results of a whole run, and with"
-                    + " --until or --step there are none; leave one of them out");
+                    + " --until, --step or --decisions there are none; leave one of them out");
         }
         RunHeader header = ScenarioRunner.header(file, again);
         return new Inspector(environment, runFlags, consoleFlags, inspectFlags).run(header);

@@ -5,6 +5,7 @@ import io.biplane.scenario.language.types.DurationText;
 
 import picocli.CommandLine.Option;
 
+import java.util.List;
 import java.util.Optional;
 
 /** Which stretch of a replay is looked at closely. */
@@ -23,16 +24,40 @@ public final class InspectFlags {
     private boolean step;
 
     @Option(
+            names = "--decisions",
+            paramLabel = "STREAM",
+            split = ",",
+            description = "Print each draw of these streams, as the key 'decisions' takes it: all,"
+                    + " a stream's name, or its first words, such as tcp or network.n1-n2.")
+    private List<String> streams = List.of();
+
+    @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "With --step: begin at this virtual time. Default: 0s.")
+            description =
+                    "With --step or --decisions: begin at this virtual time. Default: 0s, and for decisions the set-up.")
     private Optional<String> from = Optional.empty();
 
     public boolean isWanted() {
-        if (from.isPresent() && !step) {
-            throw CommandFailure.usage("--from goes with --step");
+        if (from.isPresent() && !isListing()) {
+            throw CommandFailure.usage("--from goes with --step or --decisions");
         }
-        return step || until.isPresent();
+        return isListing() || until.isPresent();
+    }
+
+    /** Whether events or decisions are printed. */
+    public boolean isListing() {
+        return step || !streams.isEmpty();
+    }
+
+    /** Names of the streams whose decisions are printed. */
+    public List<String> streams() {
+        return List.copyOf(streams);
+    }
+
+    /** Whether {@link #fromNanos} is the user's. */
+    public boolean hasBeginning() {
+        return from.isPresent();
     }
 
     public boolean isStepping() {
@@ -46,7 +71,7 @@ public final class InspectFlags {
     /** Where the replay ends; far away when it goes to its end. */
     public long untilNanos() {
         long nanos = nanos("--until", until, Long.MAX_VALUE);
-        if (step && nanos <= fromNanos()) {
+        if ((step || hasBeginning()) && nanos <= fromNanos()) {
             throw CommandFailure.usage("--until has to be later than --from");
         }
         return nanos;

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -56,11 +57,13 @@ public final class Inspector {
     private void run(RunHeader header, Stepping stepping, Consumer<ExitCode> stopped) {
         LiveConsole.Options shown = runFlags.console(environment, style);
         LiveConsole console = new LiveConsole(
-                stepping.environment().out(), flags.isStepping() ? shown.withoutProgress() : shown);
+                stepping.environment().out(), flags.isListing() ? shown.withoutProgress() : shown);
+        DecisionList decisions = new DecisionList(flags, stepping::beside);
         Inspection inspection = new Inspection(
                 flags.isStepping() ? flags.fromNanos() : Long.MAX_VALUE,
                 flags.untilNanos(),
-                stepping);
+                stepping,
+                flags.streams().isEmpty() ? Optional.empty() : Optional.of(decisions));
         try (Aside aside = Aside.create();
                 Interruption.Polling polling = environment.interruption().poll()) {
             RunRequest request = new RunRequest(
@@ -89,6 +92,9 @@ public final class Inspector {
                                     "--until stops no run behind its horizon: event and trace are those of its end, after the recovery"));
                 }
             }
+            decisions
+                    .unknown()
+                    .forEach(line -> stepping.environment().err().print("biplane: " + line + "\n"));
         } catch (IOException unwritable) {
             throw CommandFailure.of("cannot write", unwritable);
         }

@@ -130,6 +130,13 @@ public final class Stepping implements Inspection.Reader {
         }
     }
 
+    /** Prints a line that is no event, and at which nobody is asked. */
+    void beside(String line) {
+        if (!isOver() && count >= first) {
+            environment.out().print(style.plain(line) + "\n");
+        }
+    }
+
     private void ask() {
         while (true) {
             String answer = read();

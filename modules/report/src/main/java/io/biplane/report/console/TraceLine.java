@@ -1,8 +1,11 @@
 package io.biplane.report.console;
 
+import io.biplane.base.random.Decision;
+import io.biplane.base.random.DrawOverride;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.testbed.observe.MessageText;
+import io.biplane.testbed.result.Decided;
 
 /**
  * One event of a trace on one line: virtual time since the run's zero, number, machine, what it is,
@@ -21,6 +24,21 @@ public final class TraceLine {
                         "%15.9fs %9d  %-11s %-8s %s",
                         Rows.seconds(atNanos), number, event.host(), word(event), content(event))
                 .stripTrailing();
+    }
+
+    /** The line of a decision, which has it as the key {@code decisions} takes it. */
+    public static String of(Decided decided) {
+        Decision decision = decided.decision();
+        String range = decision.bound() == 0 ? "any number" : "0.." + (decision.bound() - 1);
+        return Rows.format(
+                "%15.9fs %9d  %-11s %-8s %s of %s%s",
+                Rows.seconds(decided.atNanos()),
+                decided.number(),
+                decided.host(),
+                "draw",
+                DrawOverride.of(decision),
+                range,
+                decided.drawn() == decision.value() ? "" : ", in place of " + decided.drawn());
     }
 
     /** What kind of event it is, in a word. */

@@ -1,7 +1,9 @@
 package io.biplane.scenario.model;
 
+import io.biplane.base.random.DrawOverride;
 import io.biplane.settings.kv.KvConfig;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param lockstep whether all machines start together and do everything in step
  * @param exploresInterleavings whether the order of actors that are ready at one instant is drawn
  * @param fork empty when the run's own seed draws everything
+ * @param overrides values in place of what the seed draws
  */
 public record Environment(
         NetworkSpec network,
@@ -24,7 +27,12 @@ public record Environment(
         ProcessSpec processes,
         boolean lockstep,
         boolean exploresInterleavings,
-        Optional<Fork> fork) {
+        Optional<Fork> fork,
+        List<DrawOverride> overrides) {
+    public Environment {
+        overrides = List.copyOf(overrides);
+    }
+
     /**
      * How much longer than with the default timings it may take until a node is back and its ranges
      * are served; not negative. Whoever waits for that waits so much longer.

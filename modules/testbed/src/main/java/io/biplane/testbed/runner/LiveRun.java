@@ -41,7 +41,7 @@ public final class LiveRun implements AutoCloseable {
     public LiveRun(Scenario scenario, RunObserver observer) {
         this.scenario = scenario;
         this.observer = observer;
-        this.world = new World(new World.Plan(scenario, false), OperationListener.NONE);
+        this.world = new World(new World.Plan(scenario, false), OperationListener.NONE, made -> {});
         this.recorder = new RunRecorder(
                 List.of(),
                 scenario.environment().disk().sync().toString(),

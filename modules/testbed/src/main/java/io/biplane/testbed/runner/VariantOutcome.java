@@ -30,6 +30,7 @@ import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 import io.biplane.testbed.runner.expect.LoadMeasures;
 import io.biplane.testbed.runner.expect.ThresholdEvaluator;
 import io.biplane.testbed.runner.expect.UnansweredLoads;
+import io.biplane.testbed.runner.expect.UnmetOverrides;
 import io.biplane.testbed.runner.expect.WarmUps;
 import io.biplane.testbed.runner.expect.WatchedChecks;
 import io.biplane.testbed.runner.expect.Windows;
@@ -151,6 +152,9 @@ final class VariantOutcome {
             if (UnansweredLoads.nothingWasDue(loads.samples())) {
                 notes.add("no operation of any load was due");
             }
+            notes.addAll(UnmetOverrides.of(
+                    scenario.environment().overrides(),
+                    seen.world().simulation().decisions()));
         }
         return result(
                 seen,

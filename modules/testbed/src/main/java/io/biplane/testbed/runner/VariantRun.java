@@ -23,6 +23,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.files.Recording;
 import io.biplane.testbed.measure.Ticker;
+import io.biplane.testbed.observe.DecisionReading;
 import io.biplane.testbed.observe.MessageRecorder;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.observe.TraceReading;
@@ -30,6 +31,7 @@ import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.path.PathRecorder;
 import io.biplane.testbed.path.Waited;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.Tick;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -84,6 +86,7 @@ final class VariantRun implements AutoCloseable {
     private final Voters voters = new Voters();
     private final Losses losses = new Losses();
     private final PathRecorder paths;
+    private final Optional<DecisionReading> decisions;
     private final List<Tick> ticks = new ArrayList<>();
     // Rows are as far apart as the user likes; what pictures show is not.
     private final Ticker seconds;
@@ -99,7 +102,12 @@ final class VariantRun implements AutoCloseable {
         this.rows = new Ticker(request.displayEveryNanos(), observer::tick);
         this.paths = new PathRecorder(
                 losses, this::waited, this::processEnd, request.following(), this::machineOf);
-        this.world = new World(plan, new PathListener(paths, observer));
+        this.decisions =
+                request.inspection().flatMap(Inspection::decisions).map(DecisionReading::new);
+        this.world = new World(
+                plan,
+                new PathListener(paths, observer),
+                made -> decisions.ifPresent(reading -> reading.listenTo(made)));
         this.loads = world.loads();
         this.stop = new Stop(scenario.variant(), simulation());
         this.facts = new RunFacts(world.addresses());
@@ -214,6 +222,7 @@ final class VariantRun implements AutoCloseable {
         world.forkAfter(zero, request.reseeding());
         recorder.startAt(zero);
         recording.zero(zero);
+        decisions.ifPresent(reading -> reading.startAt(zero));
         messages.startAt(zero);
         world.clusters().all().forEach(voters::begin);
         TargetResolver targets = targets();

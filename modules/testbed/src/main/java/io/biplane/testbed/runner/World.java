@@ -4,6 +4,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
+import io.biplane.base.random.Decisions;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.network.LinkSpec;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +81,8 @@ final class World {
      */
     record Plan(Scenario scenario, boolean isWireChecked) {}
 
-    World(Plan plan, OperationListener listener) {
+    /** @param made told of the simulation before anything is drawn */
+    World(Plan plan, OperationListener listener, Consumer<Simulation> made) {
         this.scenario = plan.scenario();
         this.simulation = Simulation.builder()
                 .seed(scenario.environment().fork().map(Fork::seed).orElse(scenario.seed()))
@@ -89,7 +92,9 @@ final class World {
                 .codecs(ClusterWire.CODECS)
                 .wireCheck(plan.isWireChecked())
                 .buggify(scenario.environment().processes().buggify())
+                .decisions(Decisions.overriding(scenario.environment().overrides()))
                 .build();
+        made.accept(simulation);
         NetworkSpec links = scenario.environment().network();
         simulation.network().withinZone(links.withinZone());
         simulation.network().betweenZones(links.betweenZones());

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
@@ -32,6 +33,7 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -213,7 +215,32 @@ public final class ScenarioBinder {
                         fields.value(ScenarioKeys.BUGGIFY)),
                 fields.value(ScenarioKeys.LOCKSTEP),
                 fields.value(ScenarioKeys.EXPLORE_INTERLEAVINGS),
-                fork);
+                fork,
+                overrides(fields));
+    }
+
+    /** Of two with one name and a draw in common nothing says which counts. */
+    private List<DrawOverride> overrides(Fields fields) {
+        List<DrawOverride> written = fields.optional(ScenarioKeys.DECISIONS).orElse(List.of());
+        List<DrawOverride> sorted = written.stream()
+                .sorted(Comparator.comparing(DrawOverride::streams)
+                        .thenComparing(DrawOverride::isOfAll)
+                        .thenComparingLong(DrawOverride::first))
+                .toList();
+        for (int i = 1; i < sorted.size(); i++) {
+            DrawOverride one = sorted.get(i - 1);
+            DrawOverride next = sorted.get(i);
+            if (one.streams().equals(next.streams())
+                    && one.isOfAll() == next.isOfAll()
+                    && next.first() <= one.last()) {
+                context.report(
+                        fields.position(ScenarioKeys.DECISIONS),
+                        Problem.Kind.MEANING,
+                        one + " and " + next + " both give draw " + next.first() + " a value",
+                        "name each draw once");
+            }
+        }
+        return written;
     }
 
     private static DiskSpec disk(Fields fields) {

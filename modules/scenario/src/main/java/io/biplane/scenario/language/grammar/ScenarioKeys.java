@@ -5,12 +5,14 @@ import static io.biplane.scenario.language.schema.SchemaKey.optional;
 import static io.biplane.scenario.language.schema.SchemaKey.required;
 
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.language.types.OverrideText;
 import io.biplane.scenario.language.types.Quantities;
 
 import java.util.List;
@@ -96,6 +98,13 @@ public final class ScenarioKeys {
             "false",
             "Whether it is drawn which actor runs next, of those that are ready at one instant. "
                     + "Without it they run first in, first out.");
+    public static final SchemaKey<List<DrawOverride>> DECISIONS = optional(
+            "decisions",
+            ListShape.oneOrMore(OverrideText.TYPE),
+            "Values in place of what the seed draws while the run goes on; all other draws stay. "
+                    + "Draws count from 0 in each stream, and a name stands for all streams that "
+                    + "begin with it. 0 is no, or the least; 100% yes, or the most. "
+                    + "'biplane replay --decisions all' lists a run's, 'biplane shrink' writes some.");
     public static final SchemaKey<String> FROM_MARK = required(
             "mark", Names.NAME_TYPE, "Name of a mark of the timeline that has a time ('at').");
     public static final SchemaKey<Long> FROM_SEED =
@@ -159,6 +168,7 @@ public final class ScenarioKeys {
             OMIT,
             BUGGIFY,
             EXPLORE_INTERLEAVINGS,
+            DECISIONS,
             FROM,
             BUDGET,
             STRICT,

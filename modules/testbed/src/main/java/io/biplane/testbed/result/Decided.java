@@ -1,0 +1,22 @@
+package io.biplane.testbed.result;
+
+import io.biplane.base.random.Decision;
+
+/**
+ * A decision at its place in a run.
+ *
+ * @param atNanos since the run's zero; negative in the set-up
+ * @param number how many events were executed before it
+ * @param host whose process drew; empty for the network, a disk, the timeline
+ * @param drawn what the seed gave; the decision has another value if it is overridden
+ */
+public record Decided(long atNanos, long number, String host, Decision decision, long drawn) {
+    /** Takes decisions, on the simulation's thread. */
+    public interface Reader {
+        /** Asked of each one as it is drawn. */
+        boolean wants(Decision decision);
+
+        /** Takes one that is wanted: at once, or at the run's zero if it is of the set-up. */
+        void decided(Decided decided);
+    }
+}
