@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.base.random.Decision;
 import io.biplane.cli.explain.Narrator;
 import io.biplane.cli.shrink.Sentences.Sentence;
 import io.biplane.cli.store.Aside;
@@ -9,7 +10,9 @@ import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Decided;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -34,7 +37,7 @@ import java.util.stream.Stream;
  * what broke. What led there is the causal cone that {@code explain} draws, so the run is made
  * twice.
  */
-final class Chronology implements RunObserver {
+final class Chronology implements RunObserver, Decided.Reader {
     /** Of the state changes, the last so many where there is no cone. Our choice: a screen. */
     private static final int CHANGES_MAX = 12;
     /** Likewise of operations, where a checker of the user's names none. */
@@ -46,7 +49,9 @@ final class Chronology implements RunObserver {
     private final Scenario scenario;
     private final Judge judge;
     private final CauseLog log = new CauseLog();
+    /** What the file does: its steps, and its decisions. */
     private final List<Sentence> steps = new ArrayList<>();
+
     private final List<Sentence> changes = new ArrayList<>();
 
     private Chronology(Scenario scenario, Judge judge) {
@@ -60,6 +65,7 @@ final class Chronology implements RunObserver {
         try (Aside aside = Aside.create()) {
             RunRequest request = new RunRequest(
                             judge.header(scenario), aside.path(), 1_000_000_000L, () -> false)
+                    .inspecting(Inspection.ofDecisions(told))
                     .following(Following.SLOWEST.tellingCauses(told.log));
             return told.ofEnded(judge.engine().run(request, told).variants().get(0));
         } catch (RunCrashed crash) {
@@ -162,6 +168,16 @@ final class Chronology implements RunObserver {
     @Override
     public void simulationMade(Scenario made, Simulation simulation) {
         log.simulationMade(made, simulation);
+    }
+
+    @Override
+    public boolean wants(Decision decision) {
+        return RareDecisions.isTold(scenario, decision);
+    }
+
+    @Override
+    public void decided(Decided decided) {
+        steps.add(RareDecisions.sentence(decided));
     }
 
     @Override

@@ -122,4 +122,11 @@ final class Counts {
         return Overlay.set(file, path, Cuts.scalar(String.valueOf(number)), made -> false)
                 .orElse(file);
     }
+
+    /** Of all clusters, without those that join later. */
+    static long nodes(Scenario scenario) {
+        return scenario.clusters().stream()
+                .mapToLong(cluster -> cluster.founders().size())
+                .sum();
+    }
 }

@@ -3,6 +3,7 @@ package io.biplane.cli.shrink;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.runner.shrink.Cuts;
@@ -135,5 +136,20 @@ final class DrawnNodes {
 
     private static List<Tree> scalars(List<String> nodes) {
         return nodes.stream().<Tree>map(Cuts::scalar).toList();
+    }
+
+    /** The files in which one step names a node where it takes any; none if it does not. */
+    static List<Tree> eachInPlaceOfAny(Tree file, int index, Scenario scenario) {
+        Tree step = Cuts.steps(file).get(index);
+        return scenario.clusters().stream()
+                .flatMap(cluster -> cluster.founders().stream())
+                .map(node -> Cuts.at(step, node.name()))
+                .filter(named -> !named.equals(step))
+                .map(named -> {
+                    List<Tree> steps = new ArrayList<>(Cuts.steps(file));
+                    steps.set(index, named);
+                    return Cuts.withSteps(file, steps);
+                })
+                .toList();
     }
 }

@@ -1,14 +1,19 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.base.random.Decision;
+import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.Decided;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -69,6 +74,34 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
      */
     Optional<Judged> run(String text, BooleanSupplier interrupted) {
         return read(text).flatMap(scenario -> run(scenario, interrupted));
+    }
+
+    /**
+     * Runs it for its decisions.
+     *
+     * @param name of a stream, or the first words of some
+     * @return in their order; none when it is no scenario, or was interrupted
+     */
+    List<Decided> decisions(String text, String name, BooleanSupplier interrupted) {
+        List<Decided> all = new ArrayList<>();
+        Inspection reading = Inspection.ofDecisions(new Decided.Reader() {
+            @Override
+            public boolean wants(Decision decision) {
+                return DrawOverride.isNameOf(name, decision.stream());
+            }
+
+            @Override
+            public void decided(Decided decided) {
+                all.add(decided);
+            }
+        });
+        return read(text)
+                .flatMap(scenario -> SeedRun.measure(
+                        engine,
+                        RunRequest.measuring(header(scenario), interrupted).inspecting(reading),
+                        RunObserver.NONE))
+                .map(run -> all)
+                .orElse(List.of());
     }
 
     /** What is known of the run of one scenario before it begins. */

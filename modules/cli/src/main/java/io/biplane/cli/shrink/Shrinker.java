@@ -1,5 +1,6 @@
 package io.biplane.cli.shrink;
 
+import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Overlay;
@@ -80,8 +81,15 @@ final class Shrinker {
                 leaveOutAll();
             } while (fewerStepsWithMoreLoad(loaded));
         } while (fewerStepsOnceTidied());
-        if (baseline.failure().kind().endsRun()) {
-            horizonBehindTheStop();
+        horizonBehindTheStop();
+        Tree settled = RareDecisions.settled(best, judge, trials);
+        if (!text(settled).equals(text(best))) {
+            // It is known to fail, also if no time is left to see where it stops.
+            best = settled;
+            if (firstOf(List.of(settled)).isPresent()) {
+                points();
+                horizonBehindTheStop();
+            }
         }
         return best;
     }
@@ -111,6 +119,7 @@ final class Shrinker {
             steps();
             evenLatencies();
             points();
+            overrides();
             details();
             if (!baseline.isOfMany()) {
                 shorterRun(baseline.failure());
@@ -249,6 +258,18 @@ final class Shrinker {
         leaveOut(Cuts.points(whole), kept -> Cuts.withPoints(whole, kept));
     }
 
+    private void overrides() {
+        Tree whole = best;
+        List<DrawOverride> all = scenario().environment().overrides();
+        leaveOut(
+                all.stream().filter(one -> !RareDecisions.settles(one)).toList(),
+                kept -> Cuts.withOverrides(
+                        whole,
+                        all.stream()
+                                .filter(one -> RareDecisions.settles(one) || kept.contains(one))
+                                .toList()));
+    }
+
     /**
      * A few operations may need a step that many would not: leaves one more step out, with every
      * operation there was. Faults explain more than operations do.
@@ -294,7 +315,7 @@ final class Shrinker {
     /** Keys that a file may have and need not. */
     private void details() {
         Tree whole = best;
-        long nodeCount = nodeCount(scenario());
+        long nodeCount = Counts.nodes(scenario());
         long operationCount = Size.of(scenario()).operations();
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
         List<List<String>> removable = (baseline.isOfBound()
@@ -305,7 +326,7 @@ final class Shrinker {
                         .filter(path -> !isPremise(path))
                         // The usual number may be larger, and so may a load without its end.
                         .filter(path -> judge.read(text(Overlay.without(whole, path)))
-                                .filter(less -> nodeCount(less) <= nodeCount)
+                                .filter(less -> Counts.nodes(less) <= nodeCount)
                                 .filter(less -> Size.of(less).operations() <= operationCount)
                                 .isPresent())
                         .toList();
@@ -327,12 +348,6 @@ final class Shrinker {
                 || premises.needsLoads() && path.get(0).equals(Cuts.LOAD);
     }
 
-    private static long nodeCount(Scenario scenario) {
-        return scenario.clusters().stream()
-                .mapToLong(cluster -> cluster.founders().size())
-                .sum();
-    }
-
     /** The horizon that a run needs which has stopped at the last trial's instant. */
     private long behindTheStop() {
         return (trials.endedAtNanos() / DeltaDebugging.LEAST_NANOS + 1)
@@ -344,7 +359,8 @@ final class Shrinker {
      * cannot be looked at there. If it does the same with a longer horizon, it gets that.
      */
     private void horizonBehindTheStop() {
-        if (trials.endedAtNanos() >= scenario().horizonNanos()) {
+        if (baseline.failure().kind().endsRun()
+                && trials.endedAtNanos() >= scenario().horizonNanos()) {
             long horizon = behindTheStop();
             Tree longer = Cuts.until(best, horizon);
             if (trials.firstFailing(List.of(text(longer))).isPresent()
@@ -465,19 +481,7 @@ final class Shrinker {
     /** Names a node where a step still leaves it to chance. */
     private void certainNodes() {
         for (int i = 0; i < Cuts.steps(best).size(); i++) {
-            Tree whole = best;
-            int index = i;
-            Tree step = Cuts.steps(whole).get(index);
-            firstOf(scenario().clusters().stream()
-                    .flatMap(cluster -> cluster.founders().stream())
-                    .map(node -> Cuts.at(step, node.name()))
-                    .filter(named -> !named.equals(step))
-                    .map(named -> {
-                        List<Tree> steps = new ArrayList<>(Cuts.steps(whole));
-                        steps.set(index, named);
-                        return Cuts.withSteps(whole, steps);
-                    })
-                    .toList());
+            firstOf(DrawnNodes.eachInPlaceOfAny(best, i, scenario()));
         }
     }
 

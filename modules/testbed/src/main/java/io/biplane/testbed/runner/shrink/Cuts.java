@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.shrink;
 
+import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.bind.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
@@ -336,6 +337,16 @@ public final class Cuts {
         return points.isEmpty()
                 ? Overlay.without(file, key)
                 : with(file, scalar(String.join(", ", points)), key);
+    }
+
+    /** The file with these items of {@code decisions} alone. */
+    public static Tree withOverrides(Tree file, List<DrawOverride> overrides) {
+        String key = ScenarioKeys.DECISIONS.name();
+        List<Tree> items =
+                overrides.stream().<Tree>map(one -> scalar(one.toString())).toList();
+        return items.isEmpty()
+                ? Overlay.without(file, key)
+                : with(file, new Tree.Sequence(items, NOWHERE), key);
     }
 
     // ------------------------------------------------------------------ everything else

@@ -29,6 +29,16 @@ public final class DeltaDebugging {
 
     /** The part that is left; all of the list when nothing can go. Items keep their order. */
     public static <T> List<T> smallest(List<T> all, Oracle<T> oracle) {
+        return smallest(all, Integer.MAX_VALUE, oracle);
+    }
+
+    /**
+     * The same, but it ends where none of so many parts can go: then the result has that many items
+     * at least, and may have one that could go.
+     *
+     * @param partsMax 2 or more
+     */
+    public static <T> List<T> smallest(List<T> all, int partsMax, Oracle<T> oracle) {
         if (all.isEmpty() || oracle.firstFailing(List.of(List.of())).isPresent()) {
             return List.of();
         }
@@ -40,7 +50,7 @@ public final class DeltaDebugging {
             if (failing.isPresent()) {
                 left = candidates.get(failing.getAsInt());
                 parts = failing.getAsInt() < parts ? 2 : Math.max(parts - 1, 2);
-            } else if (parts >= left.size()) {
+            } else if (parts >= Math.min(left.size(), partsMax)) {
                 return left;
             } else {
                 parts = 2 * parts;
@@ -97,6 +107,17 @@ public final class DeltaDebugging {
             }
         }
         return all.subList(from, all.size());
+    }
+
+    /** The shortest beginning, likewise. */
+    public static <T> List<T> shortestBeginning(List<T> all, Oracle<T> oracle) {
+        return all.subList(
+                0,
+                shortestEnd(
+                                all,
+                                ends -> oracle.firstFailing(
+                                        List.of(all.subList(0, ends.get(0).size()))))
+                        .size());
     }
 
     private static List<Operation> of(List<Integer> clients, List<Operation> due) {

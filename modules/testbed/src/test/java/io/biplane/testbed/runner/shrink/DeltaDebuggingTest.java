@@ -104,4 +104,31 @@ class DeltaDebuggingTest {
                         new Operation(3, 2),
                         new Operation(3, 3));
     }
+
+    @Test
+    void the_shortest_beginning_ends_with_the_last_item_that_is_needed() {
+        List<Integer> all = IntStream.range(0, 9).boxed().toList();
+        for (int needed : all) {
+            assertThat(DeltaDebugging.shortestBeginning(
+                            all,
+                            parts -> parts.get(0).contains(needed)
+                                    ? OptionalInt.of(0)
+                                    : OptionalInt.empty()))
+                    .isEqualTo(all.subList(0, needed + 1));
+        }
+    }
+
+    @Test
+    void a_search_with_few_parts_ends_soon_where_all_items_are_needed() {
+        List<Integer> all = IntStream.range(0, 10_000).boxed().toList();
+        List<List<Integer>> tried = new ArrayList<>();
+
+        List<Integer> left = DeltaDebugging.smallest(all, 8, parts -> {
+            tried.addAll(parts);
+            return OptionalInt.empty();
+        });
+
+        assertThat(left).isEqualTo(all);
+        assertThat(tried).hasSize(1 + 2 + 8 + 16);
+    }
 }
