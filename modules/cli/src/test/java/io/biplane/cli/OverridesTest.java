@@ -2,9 +2,14 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.buggify.BuggifyPoint;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +20,7 @@ import java.util.regex.Pattern;
 /** A run's decisions: listed by {@code replay}, overridden by a file, written by {@code shrink}. */
 class OverridesTest {
     private static final Pattern DRAW = Pattern.compile(" draw +(\\S+) of ");
-    private static final Pattern END = Pattern.compile("stopped at .*");
+    private static final Pattern DIGEST = Pattern.compile("trace [0-9a-f]{16}");
     /** Something of each kind that draws. */
     private static final String CHANCE = """
             scenario: all is drawn
@@ -41,7 +46,8 @@ class OverridesTest {
     private Session replay(String text, String... flags) throws Exception {
         List<String> words = new ArrayList<>(List.of("replay", file(text).toString()));
         words.addAll(List.of(flags));
-        Session session = new Session();
+        Session session =
+                new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
         assertThat(session.run(words.toArray(String[]::new))).as(session.err()).isZero();
         return session;
     }
@@ -50,19 +56,56 @@ class OverridesTest {
         return DRAW.matcher(listed.out()).results().map(draw -> draw.group(1)).toList();
     }
 
-    private static String end(Session listed) {
-        return END.matcher(listed.out()).results().findFirst().orElseThrow().group();
+    private static String digest(Session listed) {
+        return DIGEST.matcher(listed.out()).results().findFirst().orElseThrow().group();
     }
 
     /** So no chance in a run goes past the named streams, and the list misses none. */
     @Test
     void with_all_decisions_of_one_seed_another_makes_the_same_run() throws Exception {
-        Session first = replay(CHANCE, "--seed", "1", "--decisions", "all", "--until", "900ms");
+        Session first = replay(CHANCE, "--seed", "1", "--decisions", "all");
         String all = CHANCE + "decisions:\n  - " + String.join("\n  - ", draws(first)) + "\n";
 
-        assertThat(end(replay(all, "--seed", "2", "--until", "900ms")))
-                .isEqualTo(end(first))
-                .isNotEqualTo(end(replay(CHANCE, "--seed", "2", "--until", "900ms")));
+        assertThat(replay(all, "--seed", "2").out())
+                .contains(digest(first))
+                .doesNotContain("decision ");
+        assertThat(replay(CHANCE, "--seed", "2", "--until", "1h").out())
+                .doesNotContain(digest(first));
+    }
+
+    @Test
+    @Tag("slow")
+    void a_run_that_is_not_set_up_lists_what_it_drew() throws Exception {
+        Path file = file("""
+                scenario: clocks are too far apart
+                clusters: { east: { nodes: 3, storage: heap } }
+                clocks: { offset: 400ms, max_offset: 10ms }
+                """);
+        Session session = new Session();
+
+        session.run("replay", file.toString(), "--decisions", "boot");
+
+        assertThat(session.out()).contains("not ready", "boot.n1/0=", "boot.n2/0=");
+    }
+
+    /** Each way that is rare by chance alone leads on, however often it is taken. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    @Timeout(120)
+    void a_point_that_always_fires_lets_a_run_end(BuggifyPoint point) throws Exception {
+        Path file = file("""
+                scenario: always the rare way
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                horizon: 1s
+                decisions: buggify=1
+                buggify:\s""" + point.word());
+        Session session = new Session();
+
+        session.run("replay", file.toString(), "--until", "1h");
+
+        assertThat(session.out()).as(session.err()).contains("stopped at").doesNotContain("crash");
     }
 
     @Test

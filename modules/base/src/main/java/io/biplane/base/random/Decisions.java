@@ -99,6 +99,11 @@ public final class Decisions {
         listeners.add(listener);
     }
 
+    /** Tells nobody any more. */
+    public void removeListeners() {
+        listeners.clear();
+    }
+
     /** What was drawn so far, in order of drawing. */
     public List<Decision> recorded() {
         return List.copyOf(recorded);

@@ -75,7 +75,7 @@ public final class Inspector {
             RunResult result = environment.engine().get().runAsFarAsItGoes(request, console);
             for (VariantResult variant : result.variants()) {
                 for (CheckResult check : variant.findings().checks()) {
-                    if (check.kind().endsRun()) {
+                    if (check.kind().endsRun() || check.name().equals(CheckResult.SET_UP)) {
                         console.line(style.plain(check.name() + ": " + check.detail()));
                         stopped.accept(ExitCode.of(RunResult.of(header, List.of(variant))));
                     }

@@ -130,10 +130,12 @@ final class Chronology implements RunObserver, Decided.Reader {
         List<String> ranges = cone.rangesConcerned();
         String where = crash.host().isEmpty() ? "" : " on " + crash.host();
         String about = ranges.isEmpty() ? "" : ", over " + String.join(" and ", ranges);
-        List<Sentence> causes = new ArrayList<>(Sentences.of(cone.picture()));
-        causes.add(new Sentence(
-                crash.virtualNanos() - log.zeroNanos(), "the run ends" + where + about + ":"));
-        List<String> lines = withSteps(causes);
+        List<String> lines = withSteps(Sentences.of(cone.picture()));
+        // Last, though a task's own time may have gone further.
+        lines.add(new Sentence(
+                        crash.virtualNanos() - log.zeroNanos(),
+                        "the run ends" + where + about + ":")
+                .line());
         lines.add(crash.getMessage());
         return lines;
     }

@@ -406,6 +406,7 @@ public final class Simulation implements AutoCloseable {
     @Override
     public void close() {
         trace.removeListeners();
+        decisions.removeListeners();
         for (Host host : hosts.values()) {
             host.kill();
             host.disk().dispose();

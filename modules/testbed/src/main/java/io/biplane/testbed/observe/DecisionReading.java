@@ -36,7 +36,7 @@ public final class DecisionReading {
         });
     }
 
-    /** @param nanos the run's zero, in the simulation's time */
+    /** @param nanos the run's zero, or the end of one that has none, in the simulation's time */
     public void startAt(long nanos) {
         zeroNanos = OptionalLong.of(nanos);
         ofSetUp.forEach(this::tell);

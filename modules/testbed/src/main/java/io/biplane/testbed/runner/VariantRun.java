@@ -211,6 +211,7 @@ final class VariantRun implements AutoCloseable {
     }
 
     private VariantResult notSetUp(CheckResult broken) {
+        decisions.ifPresent(reading -> reading.startAt(simulation().nowNanos()));
         observer.simulated(scenario);
         recording.history(List.of());
         return VariantOutcome.ofFailedSetUp(scenario, simulation(), broken);
