@@ -154,7 +154,7 @@ final class RouterCore {
     void onSend(long sendId, BatchRequest batch, long nowNanos) {
         Send send = new Send(sendId, batch, nowNanos);
         sends.put(sendId, send);
-        advance(send, nowNanos);
+        advance(send, false, nowNanos);
         refreshDoubtful(nowNanos);
     }
 
@@ -177,14 +177,14 @@ final class RouterCore {
     }
 
     /** Takes the next step of a send that has no partial batch under way. */
-    private void advance(Send send, long nowNanos) {
+    private void advance(Send send, boolean isLookedUp, long nowNanos) {
         if (send.split.isPresent()) {
             advanceSplit(send, nowNanos);
             return;
         }
         Key first = send.batch.requests().get(0).span().start();
         Optional<RangeCache.Entry> entry = cache.find(first)
-                .filter(known -> !Buggify.at(BuggifyPoint.ROUTING_RANGE_FORGOTTEN));
+                .filter(known -> isLookedUp || !Buggify.at(BuggifyPoint.ROUTING_RANGE_FORGOTTEN));
         if (entry.isEmpty()) {
             lookup(send.id, first, nowNanos);
         } else if (holdsAll(entry.get().descriptor(), send.batch)) {
@@ -365,7 +365,7 @@ final class RouterCore {
         if (partial.purpose instanceof PartialBatch.Purpose.Piece) {
             partIsOver(send, nowNanos);
         } else {
-            advance(send, nowNanos);
+            advance(send, false, nowNanos);
         }
     }
 
@@ -389,7 +389,7 @@ final class RouterCore {
             if (failure.isPresent()) {
                 fail(send, failure.get());
             } else {
-                advance(send, nowNanos);
+                advance(send, true, nowNanos);
             }
         }
     }

@@ -8,6 +8,9 @@ import io.biplane.kernel.sim.Simulation;
  * exponential length. Source: E. N. Gilbert, "Capacity of a burst-noise channel" (1960).
  */
 final class Bursts {
+    /** Of the mean, so that time passes whatever is drawn. Our choice. */
+    private static final double LEAST_SHARE = 0.001;
+
     private final Simulation simulation;
     private final SimRandom random;
     private final double badNanos;
@@ -32,7 +35,8 @@ final class Bursts {
 
     private void turnLater() {
         double meanNanos = isBad ? badNanos : goodNanos;
-        long nanos = Math.max(1, (long) (-meanNanos * StrictMath.log(1 - random.nextDouble())));
+        double means = Math.max(LEAST_SHARE, -StrictMath.log(1 - random.nextDouble()));
+        long nanos = Math.max(1, (long) (meanNanos * means));
         simulation.after(nanos, () -> {
             if (!isOver) {
                 isBad = !isBad;
