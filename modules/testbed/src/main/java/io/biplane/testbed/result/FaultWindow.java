@@ -1,6 +1,5 @@
 package io.biplane.testbed.result;
 
-import io.biplane.scenario.language.bind.StepIds;
 
 import java.util.List;
 import java.util.OptionalLong;
@@ -33,7 +32,7 @@ public record FaultWindow(
 
     /** Id of the step as it is written: the same for all its firings. */
     public String group() {
-        return StepIds.group(step);
+        return step.split("#", 2)[0];
     }
 
     /**
