@@ -121,6 +121,28 @@ class ShrinkTest {
                 """)).contains("load.kv.keys").doesNotContain("other");
     }
 
+    /** A write takes three times as long as a read, with the fault or without. */
+    @Test
+    @Tag("slow")
+    void a_ratio_keeps_what_it_compares_with_and_holds_without_its_fault() throws Exception {
+        String small = shrunk("""
+                scenario: a slow network under mostly reads
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                disk: { sync: 5ms }
+                load: { kv: { workload: kv, clients: 3, rate: 50/s, read_percent: 80, keys: 50 } }
+                timeline:
+                  - { at: 2s, id: slow, slow_network: { from: n1, to: [n2, n3], extra: 20ms }, for: 2s }
+                horizon: 5s
+                expect: { during slow: { kv.p95: < 2x before } }
+                """);
+
+        assertThat(small).contains("extra: 20ms", "only: ");
+        Path mended = Files.writeString(
+                folder.resolve("mended.yaml"), small.replace("extra: 20ms", "extra: 1us"));
+        Session run = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+        assertThat(run.run("run", mended.toString())).as(run.out()).isZero();
+    }
+
     /** A drain that has only just begun is not over either. */
     @Test
     @Tag("slow")

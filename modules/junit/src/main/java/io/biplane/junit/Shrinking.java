@@ -8,6 +8,7 @@ import io.biplane.junit.shrink.Shrinker;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.shrink.Premises;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
@@ -154,7 +155,13 @@ final class Shrinking {
                 return Optional.empty();
             }
             if (run.result().kind().equals(whole.result().kind())) {
-                return Optional.of(run.course());
+                boolean isOfBound =
+                        run.result().broken().equals(Optional.of(FailureClass.Kind.THRESHOLD));
+                return isOfBound
+                                && ThresholdResult.haveHarsherRatio(
+                                        thresholds(run), thresholds(whole))
+                        ? Optional.empty()
+                        : Optional.of(run.course());
             }
             if (run.result().cause().filter(RunCrashed.class::isInstance).isPresent()) {
                 others.putIfAbsent(run.result().kind(), part);
@@ -163,6 +170,13 @@ final class Shrinking {
         } catch (ExtensionConfigurationException impossible) {
             return Optional.empty();
         }
+    }
+
+    private static List<ThresholdResult> thresholds(Run of) {
+        return of.result().run().stream()
+                .flatMap(run -> run.variants().stream())
+                .flatMap(variant -> variant.findings().thresholds().stream())
+                .toList();
     }
 
     /** Says what is enough; nothing when nothing was tried. */

@@ -21,6 +21,7 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.shrink.Cuts;
 import io.biplane.testbed.runner.shrink.Pairings;
 import io.biplane.testbed.runner.shrink.Premises;
@@ -288,7 +289,15 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     boolean isShownBy(Judged other) {
         List<FailureClass> failures = other.run().failures();
         boolean allowsWorse = !scenario.expectations().always().stream().allMatch(Check::hasToHold);
-        return failures.contains(failure) && (allowsWorse || failures.get(0).equals(failure));
+        return failures.contains(failure)
+                && (allowsWorse || failures.get(0).equals(failure))
+                && !ThresholdResult.haveHarsherRatio(thresholds(other), thresholds(judged));
+    }
+
+    private static List<ThresholdResult> thresholds(Judged of) {
+        return of.run().variants().stream()
+                .flatMap(variant -> variant.thresholds().stream())
+                .toList();
     }
 
     /** How much there is until the failure is over. */

@@ -1,6 +1,5 @@
 package io.biplane.testbed.result;
 
-
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -4,6 +4,7 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.testbed.result.Outcome;
 
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
  * @param fromNanos start of the window
  * @param untilNanos end of the window
  * @param atNanos where the worst value was seen, when that is a moment
+ * @param before what {@code value} is a multiple of, in the metric's unit; empty if it is none
  */
 public record ThresholdResult(
         Threshold threshold,
@@ -28,12 +30,60 @@ public record ThresholdResult(
         OptionalDouble value,
         long fromNanos,
         long untilNanos,
-        OptionalLong atNanos) {
+        OptionalLong atNanos,
+        OptionalDouble before) {
+    /** What is left of the time before counts as the same. Our choice. */
+    private static final double ALIKE_SHARE = 0.8;
+
     /**
      * How {@link #measured} ends if operations that were under way at the end break the bound, and
      * no others do.
      */
     public static final String RUN_ENDED_FIRST = " (with those that the run's end cut off)";
+
+    /** One that is compared with no time before. */
+    public ThresholdResult(
+            Threshold threshold,
+            String step,
+            Outcome outcome,
+            String measured,
+            OptionalDouble value,
+            long fromNanos,
+            long untilNanos,
+            OptionalLong atNanos) {
+        this(
+                threshold,
+                step,
+                outcome,
+                measured,
+                value,
+                fromNanos,
+                untilNanos,
+                atNanos,
+                OptionalDouble.empty());
+    }
+
+    /**
+     * Whether a smaller run breaks a ratio that the whole one breaks only by comparing with a
+     * better time before, as when it has kept a read there and a write during the fault.
+     */
+    public static boolean haveHarsherRatio(
+            List<ThresholdResult> smaller, List<ThresholdResult> whole) {
+        return smaller.stream().anyMatch(now -> whole.stream().anyMatch(now::isHarsherThan));
+    }
+
+    private boolean isHarsherThan(ThresholdResult other) {
+        boolean isSameRatio = outcome == Outcome.BROKEN
+                && other.outcome == Outcome.BROKEN
+                && threshold.text().equals(other.threshold.text())
+                && step.equals(other.step)
+                && before.isPresent()
+                && other.before.isPresent();
+        return isSameRatio
+                && (threshold.bound().asksForMore()
+                        ? ALIKE_SHARE * before.getAsDouble() > other.before.getAsDouble()
+                        : before.getAsDouble() < ALIKE_SHARE * other.before.getAsDouble());
+    }
 
     /**
      * Whether it is undecided because of what clients met: an outage, refusals, time-outs, or a
@@ -55,6 +105,7 @@ public record ThresholdResult(
                 value,
                 fromNanos,
                 untilNanos,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                before);
     }
 }

@@ -104,6 +104,7 @@ public final class ThresholdEvaluator {
         Outcome outcome = Outcome.UNKNOWN;
         String measured = "nothing to compare with before the first step";
         OptionalDouble compared = OptionalDouble.empty();
+        OptionalDouble base = OptionalDouble.empty();
         if (threshold.bound() instanceof Bound.Absolute absolute) {
             compared = OptionalDouble.of(value);
             outcome = held(absolute.comparison().holds(value, absolute.limit()));
@@ -117,7 +118,7 @@ public final class ThresholdEvaluator {
         } else if (windows.lacksSteps()) {
             measured = "no step has fired, so nothing came before one; a 'mark' would do";
         } else if (threshold.bound() instanceof Bound.TimesBefore times) {
-            OptionalDouble base = before(threshold, named.window());
+            base = before(threshold, named.window());
             if (base.isPresent() && base.getAsDouble() > 0) {
                 double ratio = value / base.getAsDouble();
                 compared = OptionalDouble.of(ratio);
@@ -149,7 +150,8 @@ public final class ThresholdEvaluator {
                 named.window().untilNanos(),
                 outcome == Outcome.UNKNOWN
                         ? OptionalLong.empty()
-                        : whereWorst(threshold, named.window()));
+                        : whereWorst(threshold, named.window()),
+                base);
     }
 
     private boolean lacksCalm(Threshold threshold) {
