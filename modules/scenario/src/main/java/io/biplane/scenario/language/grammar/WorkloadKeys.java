@@ -79,7 +79,7 @@ public final class WorkloadKeys {
             "max_writes_per_key",
             new Drawable<>(Quantities.count("writes", 1, 1_000_000)),
             "256",
-            "About so many appends a list gets; then clients go on with new lists, as each read has a whole one (append).");
+            "About so many appends a list gets; then clients go on with new lists, as each read has a whole one. Each client has a transaction on them at least, so that many clients make them longer (append).");
     public static final SchemaKey<Latency.Uniform> THINK = defaulted(
             "think",
             Quantities.LATENCY,
