@@ -92,7 +92,7 @@ class OverridesTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    @Timeout(120)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_point_that_always_fires_lets_a_run_end(BuggifyPoint point) throws Exception {
         Path file = file("""
                 scenario: always the rare way

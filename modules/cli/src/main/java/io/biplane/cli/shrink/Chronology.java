@@ -161,9 +161,11 @@ final class Chronology implements RunObserver, Decided.Reader {
     private List<String> withSteps(List<Sentence> causes) {
         List<Sentence> all = new ArrayList<>(steps);
         all.addAll(causes);
-        return all.stream()
-                .sorted(Comparator.comparingLong(Sentence::atNanos))
-                .map(Sentence::line)
+        return Stream.concat(
+                        RareDecisions.unsettled(scenario).stream(),
+                        all.stream()
+                                .sorted(Comparator.comparingLong(Sentence::atNanos))
+                                .map(Sentence::line))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

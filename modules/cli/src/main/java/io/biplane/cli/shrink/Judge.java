@@ -1,7 +1,6 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.base.random.Decision;
-import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Runs the text of a scenario file, as anybody would.
@@ -79,15 +79,15 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
     /**
      * Runs it for its decisions.
      *
-     * @param name of a stream, or the first words of some
+     * @param streams says by its name whether one is wanted
      * @return in their order; none when it is no scenario, or was interrupted
      */
-    List<Decided> decisions(String text, String name, BooleanSupplier interrupted) {
+    List<Decided> decisions(String text, Predicate<String> streams, BooleanSupplier interrupted) {
         List<Decided> all = new ArrayList<>();
         Inspection reading = Inspection.ofDecisions(new Decided.Reader() {
             @Override
             public boolean wants(Decision decision) {
-                return DrawOverride.isNameOf(name, decision.stream());
+                return streams.test(decision.stream());
             }
 
             @Override

@@ -87,7 +87,6 @@ final class Shrinker {
             // It is known to fail, also if no time is left to see where it stops.
             best = settled;
             if (firstOf(List.of(settled)).isPresent()) {
-                points();
                 horizonBehindTheStop();
             }
         }

@@ -46,6 +46,26 @@ class ChronologyTest {
                 .doesNotContain("tenant.");
     }
 
+    @Test
+    void decisions_of_the_file_are_told_and_so_is_what_it_leaves_to_its_seed() throws Exception {
+        String told = told(REAL, """
+                scenario: chance
+                clusters: { east: { nodes: 2, storage: heap } }
+                network: { loss: 1% }
+                buggify: gossip.skipped
+                explore_interleavings: true
+                decisions: [buggify=0, buggify.gossip.skipped/2=1, kernel=0, kernel.interleaving/9=1]
+                horizon: 100ms
+                """);
+
+        assertThat(told)
+                .containsOnlyOnce("the seed still draws")
+                .startsWith("the seed still draws which packets are lost; ")
+                .contains(
+                        "an actor runs before one that was ready earlier (kernel.interleaving/9=1)",
+                        " a node leaves a round of gossip out (buggify.gossip.skipped/2=1)");
+    }
+
     /** Disks that say a write is durable and keep none. */
     private static RunResult losingSyncs(RunRequest request, RunObserver observer) {
         InvocationHandler planting = (proxy, method, arguments) -> {
