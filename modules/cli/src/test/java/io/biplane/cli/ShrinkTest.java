@@ -143,6 +143,22 @@ class ShrinkTest {
         assertThat(run.run("run", mended.toString())).as(run.out()).isZero();
     }
 
+    @Test
+    @Tag("slow")
+    void a_ratio_is_not_broken_by_thinning_in_a_window_in_which_it_held() throws Exception {
+        assertThat(shrunk("""
+                scenario: two windows
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                disk: { sync: 5ms }
+                load: { kv: { workload: kv, clients: 3, rate: 50/s, read_percent: 60, keys: 50 } }
+                timeline:
+                  - { at: 2s, slow_network: { from: n1, to: [n2, n3], extra: 1us }, for: 1500ms }
+                  - { at: 4s, slow_network: { from: n1, to: [n2, n3], extra: 30ms }, for: 200ms }
+                horizon: 5s
+                expect: { during slow_network: { kv.max: < 2x before } }
+                """)).contains("extra: 30ms").doesNotContain("extra: 1us");
+    }
+
     /** A drain that has only just begun is not over either. */
     @Test
     @Tag("slow")

@@ -64,8 +64,8 @@ public record ThresholdResult(
     }
 
     /**
-     * Whether a smaller run breaks a ratio that the whole one breaks only by comparing with a
-     * better time before, as when it has kept a read there and a write during the fault.
+     * Whether a smaller run breaks a ratio by comparing with a better time before, as when it has
+     * kept a read there and a write during the fault.
      */
     public static boolean haveHarsherRatio(
             List<ThresholdResult> smaller, List<ThresholdResult> whole) {
@@ -74,7 +74,6 @@ public record ThresholdResult(
 
     private boolean isHarsherThan(ThresholdResult other) {
         boolean isSameRatio = outcome == Outcome.BROKEN
-                && other.outcome == Outcome.BROKEN
                 && threshold.text().equals(other.threshold.text())
                 && step.equals(other.step)
                 && before.isPresent()
