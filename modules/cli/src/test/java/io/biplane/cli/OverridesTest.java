@@ -138,7 +138,7 @@ class OverridesTest {
                 """);
 
         assertThat(small)
-                .containsPattern("decisions: \\[tcp=0, tcp\\.n.-n./\\d+=1]")
+                .containsPattern("decisions: \\[tcp=0, tcp\\.n.-n.@[0-9.]+s/\\d=1]")
                 .containsOnlyOnce("loses a packet");
     }
 
@@ -162,11 +162,27 @@ class OverridesTest {
                 .contains("a store asks its peers for support a second later (");
     }
 
+    /** Each read that goes would give the one draw that matters to another packet. */
+    @Test
+    @Tag("slow")
+    void a_rare_loss_stays_with_its_operation_while_the_others_go() throws Exception {
+        String small = shrunk(4, """
+                scenario: one of a thousand packets is lost
+                clusters: { east: { nodes: 3, storage: heap } }
+                network: { loss: 0.1% }
+                load: { kv: { workload: kv, clients: 3, rate: 60/s, read_percent: 100 } }
+                horizon: 5s
+                expect: { overall: { kv.max: < 100ms } }
+                """);
+
+        assertThat(small).containsPattern("kv.max < 100ms with [12] operations?, ");
+    }
+
     private String shrunk(int seed, String text) throws Exception {
         Path out = folder.resolve("small.yaml");
         Session session = new Session();
         int code = session.run(
-                "shrink", file(text).toString(), "--seed=" + seed, "--budget=10m", "--out=" + out);
+                "shrink", file(text).toString(), "--seed=" + seed, "--budget=3m", "--out=" + out);
         assertThat(code).as(session.out() + session.err()).isZero();
         return Files.readString(out);
     }

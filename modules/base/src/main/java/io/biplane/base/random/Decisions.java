@@ -1,17 +1,19 @@
 package io.biplane.base.random;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -28,20 +30,23 @@ public final class Decisions {
     private static final Comparator<DrawOverride> MOST_SPECIFIC = Comparator.comparingInt(
                     (DrawOverride override) -> -override.streams().length())
             .thenComparing(DrawOverride::isOfAll)
+            .thenComparing(override -> override.fromNanos().isEmpty())
             .thenComparing(DrawOverride::streams);
 
     private final Predicate<String> recordedStreams;
     private final List<Decision> recorded = new ArrayList<>();
     private final List<Listener> listeners = new ArrayList<>();
     private final SortedMap<String, Tap> taps = new TreeMap<>();
-    /** Each key stands for the overrides that are as specific; those are by their first index. */
-    private final SortedMap<DrawOverride, TreeMap<Long, DrawOverride>> overrides =
+    /** Each key stands for the overrides that are as specific; those are in order of time. */
+    private final SortedMap<DrawOverride, List<DrawOverride>> overrides =
             new TreeMap<>(MOST_SPECIFIC);
 
     private final Set<DrawOverride> taken = new LinkedHashSet<>();
     private final Map<DrawOverride, Decision> misfits = new LinkedHashMap<>();
     /** Draws of all streams that were opened here, recorded or not. */
     private long drawCount;
+    /** Time since the run's zero; negative before. */
+    private LongSupplier nowNanos = () -> -1;
 
     /** Hears of draws as they are made, by the code that draws. */
     @FunctionalInterface
@@ -51,17 +56,19 @@ public final class Decisions {
          *
          * @param decision with the value that is used
          * @param drawn what the seed gave
+         * @param override that has given it its value, if one has
          */
-        void decided(Decision decision, long drawn);
+        void decided(Decision decision, long drawn, Optional<DrawOverride> override);
     }
 
     private Decisions(Predicate<String> recordedStreams, List<DrawOverride> list) {
         this.recordedStreams = recordedStreams;
-        for (DrawOverride override : list) {
-            overrides
-                    .computeIfAbsent(override, alike -> new TreeMap<>())
-                    .put(override.first(), override);
-        }
+        list.stream()
+                .sorted(Comparator.comparingLong(
+                        override -> override.fromNanos().orElse(0)))
+                .forEach(override -> overrides
+                        .computeIfAbsent(override, alike -> new ArrayList<>())
+                        .add(override));
     }
 
     /** Neither records nor overrides. */
@@ -70,10 +77,9 @@ public final class Decisions {
     }
 
     /**
-     * Records nothing. Of two overrides of a draw that with the longer name counts, and of two with
-     * one name that which names the draw.
-     *
-     * @param overrides those of one name that name draws have none in common
+     * Records nothing. Of two overrides of a draw that with the longer name counts, then one that
+     * numbers its draws, then one with a time. Of two alike the one that begins later ends the
+     * other.
      */
     public static Decisions overriding(List<DrawOverride> overrides) {
         return new Decisions(name -> false, overrides);
@@ -92,6 +98,15 @@ public final class Decisions {
                         .filter(decision -> streams.test(decision.stream()))
                         .map(DrawOverride::of)
                         .toList());
+    }
+
+    /**
+     * The run's zero has come: overrides with a time may begin.
+     *
+     * @param sinceZeroNanos the time of the code that draws
+     */
+    public void start(LongSupplier sinceZeroNanos) {
+        nowNanos = sinceZeroNanos;
     }
 
     /** Tells of each draw from now on; that changes none. */
@@ -146,16 +161,16 @@ public final class Decisions {
         private final String stream;
         private final boolean isRecorded;
         /** Its overrides, the most specific first. */
-        private final List<TreeMap<Long, DrawOverride>> own = new ArrayList<>();
+        private final List<Layer> layers = new ArrayList<>();
 
         private long nextIndex;
 
         Tap(String stream) {
             this.stream = stream;
             this.isRecorded = recordedStreams.test(stream);
-            overrides.forEach((alike, byFirst) -> {
+            overrides.forEach((alike, all) -> {
                 if (DrawOverride.isNameOf(alike.streams(), stream)) {
-                    own.add(byFirst);
+                    layers.add(new Layer(all));
                 }
             });
         }
@@ -163,34 +178,63 @@ public final class Decisions {
         @Override
         public long onDraw(long bound, long drawn) {
             long index = nextIndex++;
-            long used = own.isEmpty() || bound == 1 ? drawn : overridden(index, bound, drawn);
+            Optional<DrawOverride> override =
+                    layers.isEmpty() ? Optional.empty() : fitting(index, bound, drawn);
+            long used = override.isEmpty()
+                    ? drawn
+                    : override.get().value().below(bound).orElseThrow();
             if (isRecorded) {
                 recorded.add(new Decision(stream, index, bound, used));
             }
             if (bound != 1) {
                 drawCount++;
                 for (int i = 0; i < listeners.size(); i++) {
-                    listeners.get(i).decided(new Decision(stream, index, bound, used), drawn);
+                    listeners
+                            .get(i)
+                            .decided(new Decision(stream, index, bound, used), drawn, override);
                 }
             }
             return used;
         }
 
-        private long overridden(long index, long bound, long drawn) {
-            for (TreeMap<Long, DrawOverride> byFirst : own) {
-                Map.Entry<Long, DrawOverride> before = byFirst.floorEntry(index);
-                if (before != null && index <= before.getValue().last()) {
-                    DrawOverride override = before.getValue();
-                    OptionalLong value = override.value().below(bound);
-                    if (value.isPresent()) {
-                        taken.add(override);
-                    } else {
-                        misfits.putIfAbsent(override, new Decision(stream, index, bound, drawn));
-                    }
-                    return value.orElse(drawn);
-                }
+        private Optional<DrawOverride> fitting(long index, long bound, long drawn) {
+            Optional<DrawOverride> first = Optional.empty();
+            for (Layer layer : layers) {
+                // Each sees each draw, as its count may begin with it.
+                Optional<DrawOverride> own = layer.of(index, nowNanos.getAsLong());
+                first = first.isPresent() ? first : own;
             }
-            return drawn;
+            if (first.isEmpty() || bound == 1) {
+                return Optional.empty();
+            }
+            if (first.get().value().below(bound).isEmpty()) {
+                misfits.putIfAbsent(first.get(), new Decision(stream, index, bound, drawn));
+                return Optional.empty();
+            }
+            taken.add(first.get());
+            return first;
+        }
+    }
+
+    /** Overrides of one stream that are equally specific. */
+    private static final class Layer {
+        /** Those whose time has not come, in its order. */
+        private final Deque<DrawOverride> waiting;
+        /** The others, by the stream's own index of their first draw. */
+        private final TreeMap<Long, DrawOverride> begun = new TreeMap<>();
+
+        Layer(List<DrawOverride> overrides) {
+            this.waiting = new ArrayDeque<>(overrides);
+        }
+
+        Optional<DrawOverride> of(long index, long atNanos) {
+            while (!waiting.isEmpty() && waiting.peek().fromNanos().orElse(atNanos) <= atNanos) {
+                begun.put(index + waiting.peek().first(), waiting.poll());
+            }
+            return Optional.ofNullable(begun.floorEntry(index))
+                    .filter(at -> index - at.getKey()
+                            <= at.getValue().last() - at.getValue().first())
+                    .map(Map.Entry::getValue);
         }
     }
 }

@@ -6,13 +6,17 @@ import java.util.OptionalLong;
 
 /**
  * A value in place of what the seed gives, for some draws of some streams. It prints as a scenario
- * file writes it: {@code tcp.n1-n2/17=1}, {@code network/40-60=90%}, {@code buggify=0}.
+ * file writes it: {@code tcp.n1-n2/17=1}, {@code network/40-60=90%}, {@code buggify=0},
+ * {@code tcp.n1-n2@4.1s/0=1}.
  *
  * @param streams a stream's name, or its first words, which stand for all streams that begin so
+ * @param fromNanos since the run's zero, not negative: draws count from the first at that time or
+ *     later; empty: from the stream's first
  * @param first index of the first draw within each stream, from 0
  * @param last that of the last; {@code Long.MAX_VALUE} with {@code first} 0 means all
  */
-public record DrawOverride(String streams, long first, long last, Value value) {
+public record DrawOverride(
+        String streams, OptionalLong fromNanos, long first, long last, Value value) {
     /** What is taken for the drawn value. */
     public sealed interface Value {
         /**
@@ -68,6 +72,11 @@ public record DrawOverride(String streams, long first, long last, Value value) {
         }
     }
 
+    /** One whose draws count from the first of each stream. */
+    public DrawOverride(String streams, long first, long last, Value value) {
+        this(streams, OptionalLong.empty(), first, last, value);
+    }
+
     /** For all draws of some streams. */
     public static DrawOverride ofAll(String streams, Value value) {
         return new DrawOverride(streams, 0, Long.MAX_VALUE, value);
@@ -93,6 +102,13 @@ public record DrawOverride(String streams, long first, long last, Value value) {
     @Override
     public String toString() {
         String draws = isOfAll() ? "" : "/" + first + (last > first ? "-" + last : "");
-        return streams + draws + "=" + value;
+        String from = fromNanos.isEmpty()
+                ? ""
+                : "@"
+                        + BigDecimal.valueOf(fromNanos.getAsLong(), 9)
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + "s";
+        return streams + from + draws + "=" + value;
     }
 }

@@ -176,12 +176,12 @@ final class Chronology implements RunObserver, Decided.Reader {
 
     @Override
     public boolean wants(Decision decision) {
-        return RareDecisions.isTold(scenario, decision);
+        return RareDecisions.makesSomethingHappen(decision);
     }
 
     @Override
     public void decided(Decided decided) {
-        steps.add(RareDecisions.sentence(decided));
+        RareDecisions.sentence(decided).ifPresent(steps::add);
     }
 
     @Override

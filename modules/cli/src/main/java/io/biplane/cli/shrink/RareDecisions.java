@@ -16,11 +16,14 @@ import io.biplane.testbed.runner.shrink.DeltaDebugging;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Takes chance out of a failing file where it makes something happen that otherwise would not: a
@@ -36,8 +39,12 @@ final class RareDecisions {
     private static final List<String> KINDS = List.of(LOSSES, BUGGIFY, ORDER);
     /** More tell nobody more than the seed does. Our choice: a part of a screen. */
     private static final int KEPT_MAX = 8;
-    /** Up to so many of the last are tried alone, at a run for each. Our choice. */
+    /** Up to so many of the last are tried alone. Our choice. */
     private static final int LAST_MAX = 3;
+    /** Draws of a stream that are closer than this have one time. Our choice: below any latency. */
+    private static final long TOGETHER_NANOS = 100_000L;
+    /** A draw is found again if it comes up to so much sooner. Our choice: a few hops. */
+    private static final long SOONER_NANOS = 2_000_000L;
 
     private final Judge judge;
     private final Trials trials;
@@ -49,54 +56,71 @@ final class RareDecisions {
         this.judge = judge;
         this.trials = trials;
         this.file = file;
-        this.written =
-                judge.read(TreeWriter.write(file)).orElseThrow().environment().overrides();
+        this.written = scenario(file, judge).environment().overrides();
         this.kinds = kinds;
+    }
+
+    private static Scenario scenario(Tree file, Judge judge) {
+        return judge.read(TreeWriter.write(file)).orElseThrow();
+    }
+
+    /**
+     * The file with all kinds settled, if a few runs find that the last decisions before its
+     * failure are enough; else the one given. While the seed draws them, each operation that goes
+     * moves them.
+     */
+    static Tree settledAtOnce(Tree given, Judge judge, Trials trials) {
+        return new RareDecisions(judge, trials, given, drawnBySeed(scenario(given, judge)))
+                .settled(false)
+                .orElse(given);
     }
 
     /**
      * The file with all kinds settled, else with each of which few are enough; it fails as the one
-     * given does. All come first, as one kind may seem needed for the indexes that it gives
-     * another.
+     * given does. All come first, as one kind may seem needed for the draws that it gives another.
      */
     static Tree settled(Tree given, Judge judge, Trials trials) {
-        Scenario scenario = judge.read(TreeWriter.write(given)).orElseThrow();
-        List<String> drawing =
-                KINDS.stream().filter(kind -> mayDraw(scenario, kind)).toList();
+        Scenario scenario = scenario(given, judge);
+        List<String> drawn = drawnBySeed(scenario);
         List<String> idle =
-                KINDS.stream().filter(kind -> !drawing.contains(kind)).toList();
+                KINDS.stream().filter(kind -> !mayDraw(scenario, kind)).toList();
         Tree best = Cuts.withOverrides(given, without(scenario.environment().overrides(), idle));
-        if (drawing.size() > 1) {
-            Optional<Tree> all = new RareDecisions(judge, trials, best, drawing).settled();
-            if (all.isPresent()) {
-                return all.get();
-            }
+        Optional<Tree> all = new RareDecisions(judge, trials, best, drawn).settled(true);
+        if (all.isPresent() || drawn.size() < 2) {
+            return all.orElse(best);
         }
-        for (String kind : drawing) {
+        for (String kind : drawn) {
             best = new RareDecisions(judge, trials, best, List.of(kind))
-                    .settled()
+                    .settled(true)
                     .orElse(best);
         }
         return best;
     }
 
-    private Optional<Tree> settled() {
-        List<Decided> drawn = decisions(file);
+    /** @param isThorough whether delta debugging follows, which may take a hundred runs */
+    private Optional<Tree> settled(boolean isThorough) {
+        List<Decided> drawn = kinds.isEmpty() ? List.of() : decisions(file);
         if (drawn.isEmpty()) {
             return Optional.empty();
         }
         if (firstFailing(List.of(List.of())).isPresent()) {
             return Optional.of(tidy(List.of()));
         }
+        List<DrawOverride> byIndex = drawn.stream()
+                .map(Decided::decision)
+                .filter(RareDecisions::makesSomethingHappen)
+                .map(DrawOverride::of)
+                .toList();
         // First those behind the failure go, which shifts no other.
-        List<Decision> untilFailure = DeltaDebugging.shortestBeginning(
-                happening(drawn).stream().map(Decided::decision).toList(), this::firstFailing);
-        List<Decision> needed =
-                lastOf(DeltaDebugging.smallest(lastOf(untilFailure), KEPT_MAX, this::firstFailing));
+        List<DrawOverride> needed =
+                byTime(DeltaDebugging.shortestBeginning(byIndex, this::firstFailing));
+        if (isThorough) {
+            needed = DeltaDebugging.smallest(needed, KEPT_MAX, this::firstFailing);
+        }
         return needed.size() > KEPT_MAX ? Optional.empty() : Optional.of(tidy(needed));
     }
 
-    private OptionalInt firstFailing(List<List<Decision>> candidates) {
+    private OptionalInt firstFailing(List<List<DrawOverride>> candidates) {
         return trials.firstFailing(
                 candidates.stream().map(this::with).map(TreeWriter::write).toList());
     }
@@ -112,45 +136,59 @@ final class RareDecisions {
         return names.stream().anyMatch(name -> DrawOverride.isNameOf(name, stream));
     }
 
-    private static List<Decided> happening(List<Decided> all) {
-        return all.stream().filter(one -> one.decision().value() != 0).toList();
+    /**
+     * Names some decisions by their times, and keeps the last few if they alone are enough. A
+     * packet that is sent again draws again, so by indexes a loss would seem needed for those
+     * behind it.
+     */
+    private List<DrawOverride> byTime(List<DrawOverride> enough) {
+        List<DrawOverride> timed = timed(decisions(with(enough)));
+        List<List<DrawOverride>> ends = IntStream.rangeClosed(1, timed.size())
+                .filter(count -> count <= LAST_MAX || count == timed.size())
+                .mapToObj(count -> timed.subList(timed.size() - count, timed.size()))
+                .toList();
+        return firstFailing(ends).stream().mapToObj(ends::get).findFirst().orElse(enough);
     }
 
-    /** The last few of some that are enough, if they alone are; else all. */
-    private List<Decision> lastOf(List<Decision> enough) {
-        List<Decided> timed = enough.size() > 1 ? happening(decisions(with(enough))) : List.of();
-        for (int count = 1; count < timed.size() && count <= LAST_MAX; count++) {
-            List<Decision> last = atTheirTimes(timed.subList(timed.size() - count, timed.size()));
-            if (firstFailing(List.of(last)).isPresent()) {
-                return last;
+    /** Those that make something happen, each counted from a moment shortly before it. */
+    private static List<DrawOverride> timed(List<Decided> all) {
+        Map<String, Decided> last = new TreeMap<>();
+        Map<String, Long> fromNanos = new TreeMap<>();
+        Map<String, Long> fromIndex = new TreeMap<>();
+        List<DrawOverride> timed = new ArrayList<>();
+        for (Decided one : all) {
+            Decision decision = one.decision();
+            String stream = decision.stream();
+            Decided before = last.put(stream, one);
+            long gapNanos = before == null ? Long.MAX_VALUE : one.atNanos() - before.atNanos();
+            if (one.atNanos() >= 0 && gapNanos >= TOGETHER_NANOS) {
+                long nanos = Math.max(0, one.atNanos() - Math.min(gapNanos / 2, SOONER_NANOS));
+                fromNanos.put(stream, nanos - nanos % (TOGETHER_NANOS / 10));
+                fromIndex.put(stream, decision.index());
+            }
+            if (makesSomethingHappen(decision)) {
+                long index = decision.index() - fromIndex.getOrDefault(stream, 0L);
+                timed.add(new DrawOverride(
+                        stream,
+                        fromNanos.containsKey(stream)
+                                ? OptionalLong.of(fromNanos.get(stream))
+                                : OptionalLong.empty(),
+                        index,
+                        index,
+                        new DrawOverride.Exact(decision.value())));
             }
         }
-        return enough;
+        return timed;
     }
 
-    /**
-     * The draws that stand for some decisions in a run without those before them: of each stream
-     * the nearest in time. A packet that is sent again draws again, so a decision that has nothing
-     * to do with the failure may seem needed, for the indexes that it gives later ones.
-     */
-    private List<Decision> atTheirTimes(List<Decided> wanted) {
-        List<Decision> moved = new ArrayList<>();
-        for (Decided one : wanted) {
-            Decision was = one.decision();
-            decisions(with(moved)).stream()
-                    .filter(other -> other.decision().stream().equals(was.stream())
-                            && other.decision().value() == 0
-                            && other.decision().bound() > was.value())
-                    .min(Comparator.comparingLong(
-                            other -> Math.abs(other.atNanos() - one.atNanos())))
-                    .map(Decided::decision)
-                    .map(near ->
-                            new Decision(near.stream(), near.index(), near.bound(), was.value()))
-                    .ifPresent(moved::add);
-        }
-        return moved;
+    private static List<String> drawnBySeed(Scenario scenario) {
+        return KINDS.stream()
+                .filter(kind -> mayDraw(scenario, kind)
+                        && !scenario.environment().overrides().contains(none(kind)))
+                .toList();
     }
 
+    /** In a burst, as on a link that is cut, nothing is left to draw. */
     private static boolean mayDraw(Scenario scenario, String kind) {
         return switch (kind) {
             case BUGGIFY -> !scenario.environment().processes().buggify().isEmpty();
@@ -160,25 +198,27 @@ final class RareDecisions {
                         || scenario.timeline().stream()
                                 .anyMatch(
                                         step -> step.verb() instanceof NetworkFault.SlowNetwork slow
-                                                && slow.lossFraction() > 0);
+                                                && slow.burstNanos() == 0
+                                                && slow.lossFraction() > 0
+                                                && slow.lossFraction() < 1);
         };
     }
 
-    private Tree with(List<Decision> kept) {
+    private Tree with(List<DrawOverride> kept) {
         return with(kept, kinds);
     }
 
-    private Tree with(List<Decision> kept, List<String> zeros) {
+    private Tree with(List<DrawOverride> kept, List<String> zeros) {
         List<DrawOverride> items = new ArrayList<>(without(written, kinds));
         zeros.forEach(kind -> items.add(none(kind)));
-        kept.forEach(decision -> items.add(DrawOverride.of(decision)));
+        items.addAll(kept);
         return Cuts.withOverrides(file, items);
     }
 
     /** Without the points that never fire, and without a drawn order that is the usual one. */
-    private Tree tidy(List<Decision> kept) {
+    private Tree tidy(List<DrawOverride> kept) {
         Predicate<String> isKept =
-                name -> kept.stream().anyMatch(one -> DrawOverride.isNameOf(name, one.stream()));
+                name -> kept.stream().anyMatch(one -> DrawOverride.isNameOf(name, one.streams()));
         Tree less = with(
                 kept,
                 kinds.stream()
@@ -207,9 +247,7 @@ final class RareDecisions {
 
     /** A line for each kind that a file leaves to its seed; its story names none of those. */
     static List<String> unsettled(Scenario scenario) {
-        return KINDS.stream()
-                .filter(kind -> mayDraw(scenario, kind)
-                        && !scenario.environment().overrides().contains(none(kind)))
+        return drawnBySeed(scenario).stream()
                 .map(kind -> "the seed still draws "
                         + switch (kind) {
                             case BUGGIFY -> "when points of buggify fire";
@@ -225,15 +263,13 @@ final class RareDecisions {
         return KINDS.stream().map(RareDecisions::none).anyMatch(override::equals);
     }
 
-    /** Whether a file names a decision that makes something happen, so that its story tells it. */
-    static boolean isTold(Scenario scenario, Decision decision) {
-        return decision.value() != 0
-                && isOf(KINDS, decision.stream())
-                && scenario.environment().overrides().contains(DrawOverride.of(decision));
+    /** Whether it is of one of the kinds, and not 0. */
+    static boolean makesSomethingHappen(Decision decision) {
+        return decision.value() != 0 && isOf(KINDS, decision.stream());
     }
 
-    /** What has come of one that {@link #isTold}. */
-    static Sentence sentence(Decided decided) {
+    /** What has come of one that does, if its file names it alone. */
+    static Optional<Sentence> sentence(Decided decided) {
         String[] words = decided.decision().stream().split("\\.", 2);
         String what = switch (words[0]) {
             case BUGGIFY ->
@@ -241,8 +277,9 @@ final class RareDecisions {
             case LOSSES -> "the link " + words[1] + " loses a packet";
             default -> "an actor runs before one that was ready earlier";
         };
-        return new Sentence(
-                decided.atNanos(), what + " (" + DrawOverride.of(decided.decision()) + ")");
+        return decided.override()
+                .filter(item -> item.first() == item.last())
+                .map(item -> new Sentence(decided.atNanos(), what + " (" + item + ")"));
     }
 
     private static String summary(String word) {

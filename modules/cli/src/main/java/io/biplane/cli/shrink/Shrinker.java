@@ -75,6 +75,7 @@ final class Shrinker {
         Tree plain = baseline.plain(judge);
         pairings = baseline.pairings().among(Cuts.ids(plain));
         begin(plain);
+        goOnWith(RareDecisions.settledAtOnce(best, judge, trials));
         Tree loaded = Cuts.until(plain, baseline.endNanos());
         do {
             do {
@@ -82,15 +83,17 @@ final class Shrinker {
             } while (fewerStepsWithMoreLoad(loaded));
         } while (fewerStepsOnceTidied());
         horizonBehindTheStop();
-        Tree settled = RareDecisions.settled(best, judge, trials);
-        if (!text(settled).equals(text(best))) {
-            // It is known to fail, also if no time is left to see where it stops.
-            best = settled;
-            if (firstOf(List.of(settled)).isPresent()) {
-                horizonBehindTheStop();
-            }
+        if (goOnWith(RareDecisions.settled(best, judge, trials))) {
+            horizonBehindTheStop();
         }
         return best;
+    }
+
+    /** Takes a file that is known to fail; whether it is another, and its run was the last. */
+    private boolean goOnWith(Tree failing) {
+        boolean isAnother = !text(failing).equals(text(best));
+        best = failing;
+        return isAnother && firstOf(List.of(failing)).isPresent();
     }
 
     private void begin(Tree plain) {

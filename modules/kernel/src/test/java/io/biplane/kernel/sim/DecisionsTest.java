@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 class DecisionsTest {
@@ -116,6 +117,25 @@ class DecisionsTest {
         assertThat(draws(decisions, "tcp.n1-n20")).containsExactly(0L, 1L, 1L, 1L, 1L, 0L);
         assertThat(draws(decisions, "tcp.n1-n3")).containsOnly(3L);
         assertThat(draws(decisions, "tcpx")).isEqualTo(draws(Decisions.off(), "tcpx"));
+    }
+
+    @Test
+    void draws_count_from_the_first_at_a_time_and_a_later_override_ends_an_earlier() {
+        Decisions decisions = Decisions.overriding(List.of(
+                DrawOverride.ofAll("tcp", new Exact(0)),
+                new DrawOverride("tcp", OptionalLong.of(45), 0, 0, new Exact(3)),
+                new DrawOverride("tcp", OptionalLong.of(0), 0, 0, new Exact(1)),
+                new DrawOverride("tcp", OptionalLong.of(15), 1, 9, new Exact(2))));
+        SimRandom random = decisions.open(5, "tcp.n1-n2");
+        List<Long> values = new ArrayList<>(List.of(random.nextLong(10)));
+        long[] nowNanos = {0};
+        decisions.start(() -> nowNanos[0]);
+
+        for (; nowNanos[0] <= 60; nowNanos[0] += 10) {
+            values.add(random.nextLong(10));
+        }
+
+        assertThat(values).containsExactly(0L, 1L, 0L, 0L, 2L, 2L, 3L, 0L);
     }
 
     @Test

@@ -24,14 +24,15 @@ public final class DecisionReading {
 
     /** Reads from now on. */
     public void listenTo(Simulation simulation) {
-        simulation.decisions().onDecision((decision, drawn) -> {
+        simulation.decisions().onDecision((decision, drawn, override) -> {
             if (reader.wants(decision)) {
                 tell(new Decided(
                         simulation.taskNowNanos(),
                         simulation.eventCount(),
                         simulation.runningHost(),
                         decision,
-                        drawn));
+                        drawn,
+                        override));
             }
         });
     }
@@ -53,6 +54,7 @@ public final class DecisionReading {
                 decided.number(),
                 decided.host(),
                 decided.decision(),
-                decided.drawn()));
+                decided.drawn(),
+                decided.override()));
     }
 }

@@ -1,6 +1,9 @@
 package io.biplane.testbed.result;
 
 import io.biplane.base.random.Decision;
+import io.biplane.base.random.DrawOverride;
+
+import java.util.Optional;
 
 /**
  * A decision at its place in a run.
@@ -8,9 +11,16 @@ import io.biplane.base.random.Decision;
  * @param atNanos since the run's zero; negative in the set-up
  * @param number how many events were executed before it
  * @param host whose process drew; empty for the network, a disk, the timeline
- * @param drawn what the seed gave; the decision has another value if it is overridden
+ * @param drawn what the seed gave
+ * @param override that has given the decision its value, if one has
  */
-public record Decided(long atNanos, long number, String host, Decision decision, long drawn) {
+public record Decided(
+        long atNanos,
+        long number,
+        String host,
+        Decision decision,
+        long drawn,
+        Optional<DrawOverride> override) {
     /** Takes decisions, on the simulation's thread. */
     public interface Reader {
         /** Asked of each one as it is drawn. */

@@ -159,6 +159,8 @@ final class World {
                 ? 0
                 : simulation.random("scenario.zero").nextLong(periodNanos);
         simulation.runFor(SETTLE_NANOS + phaseNanos);
+        long zeroNanos = simulation.nowNanos();
+        simulation.decisions().start(() -> simulation.taskNowNanos() - zeroNanos);
     }
 
     /**

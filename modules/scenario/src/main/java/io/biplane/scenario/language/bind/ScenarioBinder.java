@@ -224,6 +224,7 @@ public final class ScenarioBinder {
         List<DrawOverride> written = fields.optional(ScenarioKeys.DECISIONS).orElse(List.of());
         List<DrawOverride> sorted = written.stream()
                 .sorted(Comparator.comparing(DrawOverride::streams)
+                        .thenComparingLong(one -> one.fromNanos().orElse(-1))
                         .thenComparing(DrawOverride::isOfAll)
                         .thenComparingLong(DrawOverride::first))
                 .toList();
@@ -231,6 +232,7 @@ public final class ScenarioBinder {
             DrawOverride one = sorted.get(i - 1);
             DrawOverride next = sorted.get(i);
             if (one.streams().equals(next.streams())
+                    && one.fromNanos().equals(next.fromNanos())
                     && one.isOfAll() == next.isOfAll()
                     && next.first() <= one.last()) {
                 context.report(

@@ -102,7 +102,7 @@ public final class ScenarioKeys {
             "decisions",
             ListShape.oneOrMore(OverrideText.TYPE),
             "Values in place of what the seed draws while the run goes on; all other draws stay. "
-                    + "Draws count from 0 in each stream, and a name stands for all streams that "
+                    + "Draws count from 0 in each stream, or from a time (tcp.n1-n2@4s/0=1), and a name stands for all streams that "
                     + "begin with it. 0 is no, or the least; 100% yes, or the most. "
                     + "'biplane replay --decisions all' lists a run's, 'biplane shrink' writes some.");
     public static final SchemaKey<String> FROM_MARK = required(

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class TreeWriter {
     /** Text that needs no quotes anywhere, flow lists included. */
     private static final Pattern PLAIN =
-            Pattern.compile("[A-Za-z0-9<(/.+-][A-Za-z0-9_ ./()<>=%±µ#+-]*(?<! )");
+            Pattern.compile("[A-Za-z0-9<(/.+-][A-Za-z0-9_ ./()<>=%±µ#@+-]*(?<! )");
 
     private static final Pattern SPECIAL =
             Pattern.compile("-.*|.* #.*|null|true|false|[-+]?[0-9.]+([eE][-+]?[0-9]+)?|.*\\s-|-");

@@ -4,16 +4,23 @@ import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An item of {@code decisions}: streams, perhaps some of their draws, and a value. */
 public final class OverrideText {
-    private static final String PATTERN = "([a-z][^/=]*)(/([0-9]{1,18})(-([0-9]{1,18}))?)?"
-            + "=((100|[0-9]{1,2})%|-?[0-9]{1,19})";
-    private static final String REMEDY = "tcp.n1-n2/17=1 is a value for one draw of a stream,"
-            + " network.n1-n2/40-60=90% one for a stretch, buggify=0 one for all draws of all streams"
-            + " that begin so; 'biplane replay --decisions all' lists a run's";
+    /** The groups have no names in a JSON Schema. */
+    private static final String GROUPS =
+            "(?<streams>[a-z][^@/=]*)(@(?<from>" + DurationText.PATTERN + "))?"
+                    + "(/(?<first>[0-9]{1,18})(-(?<last>[0-9]{1,18}))?)?"
+                    + "=((?<percent>100|[0-9]{1,2})%|(?<number>-?[0-9]{1,19}))";
+
+    private static final String PATTERN = GROUPS.replaceAll("\\?<[a-z]+>", "");
+    private static final String REMEDY =
+            "tcp.n1-n2/17=1 is a value for one draw of a stream, tcp.n1-n2@4s/0=1 for its first from a time on,"
+                    + " network.n1-n2/40-60=90% one for a stretch, buggify=0 one for all draws of all streams"
+                    + " that begin so; 'biplane replay --decisions all' lists a run's";
 
     /** Its type. */
     public static final ScalarType<DrawOverride> TYPE = ScalarType.text(
@@ -23,7 +30,7 @@ public final class OverrideText {
             PATTERN,
             (text, position) -> parse(text));
 
-    private static final Pattern FORM = Pattern.compile(PATTERN);
+    private static final Pattern FORM = Pattern.compile(GROUPS);
 
     private OverrideText() {}
 
@@ -32,21 +39,24 @@ public final class OverrideText {
         if (!form.matches()) {
             throw BadValue.shape("'" + text + "' gives no draw a value", REMEDY);
         }
-        String streams = form.group(1);
-        DrawOverride.Value value = form.group(7) == null
-                ? exact(form.group(6))
-                : new DrawOverride.Percent(Integer.parseInt(form.group(7)));
-        if (form.group(2) == null) {
-            return DrawOverride.ofAll(streams, value);
+        String streams = form.group("streams");
+        OptionalLong from = form.group("from") == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(DurationText.parse(form.group("from")));
+        DrawOverride.Value value = form.group("percent") == null
+                ? exact(form.group("number"))
+                : new DrawOverride.Percent(Integer.parseInt(form.group("percent")));
+        if (form.group("first") == null) {
+            return new DrawOverride(streams, from, 0, Long.MAX_VALUE, value);
         }
-        long first = Long.parseLong(form.group(3));
-        long last = form.group(5) == null ? first : Long.parseLong(form.group(5));
+        long first = Long.parseLong(form.group("first"));
+        long last = form.group("last") == null ? first : Long.parseLong(form.group("last"));
         if (last < first) {
             throw BadValue.shape(
                     "the stretch of " + text + " runs backwards",
-                    new DrawOverride(streams, last, first, value).toString());
+                    new DrawOverride(streams, from, last, first, value).toString());
         }
-        return new DrawOverride(streams, first, last, value);
+        return new DrawOverride(streams, from, first, last, value);
     }
 
     private static DrawOverride.Value exact(String number) throws BadValue {

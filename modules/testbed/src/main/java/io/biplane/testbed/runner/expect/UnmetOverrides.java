@@ -52,6 +52,10 @@ public final class UnmetOverrides {
         if (decisions.isTaken(override) || override.isOfAll()) {
             return Optional.empty();
         }
+        if (override.fromNanos().isPresent()) {
+            return Optional.of(
+                    "was never taken: no such draw has come from that time on, or another item has given it its value");
+        }
         if (drawCount > override.first()) {
             return Optional.of("was never taken: that draw had one value to choose from, or a"
                     + " longer name has given it another");
