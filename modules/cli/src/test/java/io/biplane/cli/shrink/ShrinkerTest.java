@@ -355,7 +355,8 @@ class ShrinkerTest {
                         OptionalDouble.empty(),
                         0,
                         scenario.horizonNanos(),
-                        OptionalLong.empty()))
+                        OptionalLong.empty(),
+                        OptionalDouble.empty()))
                 .toList();
         return RunResult.of(
                 request.header(),

@@ -169,7 +169,8 @@ class AnnotationsTest {
                 OptionalDouble.of(3),
                 0,
                 1,
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                OptionalDouble.empty());
         SeedRun.Variant variant = new SeedRun.Variant(
                 "", SeedRun.Ending.FAILED, "", 0, List.of(), List.of(checks), List.of(bound));
         return new SeedRun(seed, SeedRun.Ending.FAILED, List.of(variant), "", List.of());

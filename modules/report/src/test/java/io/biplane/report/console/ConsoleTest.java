@@ -205,7 +205,8 @@ class ConsoleTest {
                         OptionalDouble.of(41.2e6),
                         10 * SECOND,
                         15 * SECOND,
-                        OptionalLong.empty()),
+                        OptionalLong.empty(),
+                        OptionalDouble.empty()),
                 new ThresholdResult(
                         scenario.expectations().thresholds().get(1),
                         "cut",
@@ -214,7 +215,8 @@ class ConsoleTest {
                         OptionalDouble.of(4.8e9),
                         10 * SECOND,
                         10 * SECOND + 14_000_000,
-                        OptionalLong.of(12_100_000_000L)));
+                        OptionalLong.of(12_100_000_000L),
+                        OptionalDouble.empty()));
         VariantResult variant = new VariantResult(
                 scenario.variant(),
                 RunVerdict.FAILED,

@@ -105,7 +105,15 @@ class SweepFilesTest {
 
     private static SeedRun run(long seed, Threshold bound, String step, Outcome outcome) {
         ThresholdResult result = new ThresholdResult(
-                bound, step, outcome, "", OptionalDouble.empty(), 0, 0, OptionalLong.empty());
+                bound,
+                step,
+                outcome,
+                "",
+                OptionalDouble.empty(),
+                0,
+                0,
+                OptionalLong.empty(),
+                OptionalDouble.empty());
         SeedRun.Variant variant = new SeedRun.Variant(
                 "clients=1", Ending.FAILED, "", 0, List.of(), List.of(), List.of(result));
         return new SeedRun(seed, Ending.FAILED, List.of(variant), "", List.of());

@@ -41,28 +41,6 @@ public record ThresholdResult(
      */
     public static final String RUN_ENDED_FIRST = " (with those that the run's end cut off)";
 
-    /** One that is compared with no time before. */
-    public ThresholdResult(
-            Threshold threshold,
-            String step,
-            Outcome outcome,
-            String measured,
-            OptionalDouble value,
-            long fromNanos,
-            long untilNanos,
-            OptionalLong atNanos) {
-        this(
-                threshold,
-                step,
-                outcome,
-                measured,
-                value,
-                fromNanos,
-                untilNanos,
-                atNanos,
-                OptionalDouble.empty());
-    }
-
     /**
      * Whether a smaller run breaks a ratio by comparing with a better time before, as when it has
      * kept a read there and a write during the fault.

@@ -77,7 +77,8 @@ public final class ThresholdEvaluator {
                         OptionalDouble.empty(),
                         0,
                         0,
-                        OptionalLong.empty()));
+                        OptionalLong.empty(),
+                        OptionalDouble.empty()));
             }
             for (Windows.Named window : found) {
                 results.add(evaluate(threshold, window));
@@ -174,7 +175,8 @@ public final class ThresholdEvaluator {
                 OptionalDouble.empty(),
                 named.window().fromNanos(),
                 named.window().untilNanos(),
-                OptionalLong.of(named.window().fromNanos()));
+                OptionalLong.of(named.window().fromNanos()),
+                OptionalDouble.empty());
     }
 
     /** A latency has no value either if all operations were refused. */
@@ -190,7 +192,8 @@ public final class ThresholdEvaluator {
                 OptionalDouble.empty(),
                 window.fromNanos(),
                 window.untilNanos(),
-                refusals.isPresent() ? OptionalLong.of(window.fromNanos()) : OptionalLong.empty());
+                refusals.isPresent() ? OptionalLong.of(window.fromNanos()) : OptionalLong.empty(),
+                OptionalDouble.empty());
     }
 
     /**
@@ -295,7 +298,8 @@ public final class ThresholdEvaluator {
                 OptionalDouble.of(atLeastNanos),
                 named.window().fromNanos(),
                 named.window().untilNanos(),
-                OptionalLong.of(named.window().fromNanos()));
+                OptionalLong.of(named.window().fromNanos()),
+                OptionalDouble.empty());
     }
 
     private static boolean isLower(Threshold threshold) {

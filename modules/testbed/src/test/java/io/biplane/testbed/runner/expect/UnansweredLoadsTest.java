@@ -80,7 +80,8 @@ class UnansweredLoadsTest {
                 OptionalDouble.empty(),
                 from * SECOND,
                 until * SECOND,
-                OptionalLong.empty()));
+                OptionalLong.empty(),
+                OptionalDouble.empty()));
     }
 
     @Test
