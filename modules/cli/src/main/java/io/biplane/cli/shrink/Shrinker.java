@@ -124,9 +124,9 @@ final class Shrinker {
             overrides();
             details();
             if (!baseline.isOfMany()) {
-                shorterRun(baseline.failure());
+                shorterRun();
                 if (!premises.needsLoads()) {
-                    openLoads(baseline.failure());
+                    openLoads();
                     operations();
                 }
                 if (!premises.isOfRefusal()) {
@@ -149,7 +149,7 @@ final class Shrinker {
         certainNodes();
         // A bound, or what a step demands, would be broken by coming too early alone.
         if (baseline.failure().kind().isOfSafety() && soonerSteps()) {
-            shorterRun(baseline.failure());
+            shorterRun();
         }
         if (!baseline.isOfBound()) {
             fewer(() -> Counts.ofClusters(best));
@@ -373,7 +373,8 @@ final class Shrinker {
         }
     }
 
-    private void shorterRun(FailureClass failure) {
+    private void shorterRun() {
+        FailureClass failure = baseline.failure();
         // A step is cut off by any end that comes earlier.
         if (CheckResult.isOfStrict(failure.name())) {
             return;
@@ -397,8 +398,8 @@ final class Shrinker {
      * Operations can be left out once they are due by the clock, and not by the answers. Then they
      * queue, too, which may break a bound all by itself.
      */
-    private void openLoads(FailureClass failure) {
-        if (failure.kind() == FailureClass.Kind.THRESHOLD) {
+    private void openLoads() {
+        if (baseline.isOfBound()) {
             return;
         }
         for (LoadSpec load : scenario().loads()) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param atNanos since the run's zero; negative in the set-up
  * @param number how many events were executed before it
- * @param host whose process drew; empty for the network, a disk, the timeline
+ * @param host whose task was running; empty between tasks
  * @param drawn what the seed gave
  * @param override that has given the decision its value, if one has
  */

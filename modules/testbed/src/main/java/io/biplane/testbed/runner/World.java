@@ -305,9 +305,7 @@ final class World {
 
     private static Map<String, ClusterVersion> binaries(SimCluster cluster) {
         Map<String, ClusterVersion> binaries = new TreeMap<>();
-        cluster.nodes().stream()
-                .filter(node -> node.isReady() && node.location().isMember())
-                .forEach(node -> binaries.put(node.name(), node.binary()));
+        members(cluster).forEach(node -> binaries.put(node.name(), node.binary()));
         return binaries;
     }
 
