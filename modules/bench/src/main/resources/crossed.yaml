@@ -14,7 +14,7 @@ clusters:
       main: { ranges: 2 }
       second: { ranges: 1 }
 
-timings: { replicate_queue_interval: 1s, raft_log_truncation_threshold: 4KiB }
+timings: { replicate_queue_interval: 1s, raft_log_truncation_threshold: 4KiB, gc_ttl: 3s }
 
 load:
   kv: { workload: kv, clients: 4, model: closed, rate: 15/s, read_percent: 50, span_percent: 5, keys: 10, timeout: 5s }

@@ -49,6 +49,12 @@ public sealed interface BatchReply {
     /** Nothing was done: the writes would have taken effect at {@code at}, which is too late. */
     record DeadlineExceeded(Timestamp at) implements BatchReply {}
 
+    /**
+     * Nothing was done: the batch reads, or has read, at a time of which versions may be gone.
+     * Source: CockroachDB {@code BatchTimestampBeforeGCError}.
+     */
+    record BeforeGcThreshold(Timestamp readAt, Timestamp threshold) implements BatchReply {}
+
     /** A value within the uncertainty interval was met at {@code at}: read again at or above it. */
     record Uncertain(Timestamp at) implements BatchReply {}
 

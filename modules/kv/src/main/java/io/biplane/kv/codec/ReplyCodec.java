@@ -29,6 +29,7 @@ public final class ReplyCodec {
     private static final int CROSS_RANGE = 10;
     private static final int AMBIGUOUS = 11;
     private static final int DEADLINE_EXCEEDED = 12;
+    private static final int BEFORE_GC_THRESHOLD = 13;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -63,6 +64,8 @@ public final class ReplyCodec {
             out.u8(REFRESH_FAILED).varKey(failed.key()).timestamp(failed.at());
         } else if (reply instanceof BatchReply.DeadlineExceeded late) {
             out.u8(DEADLINE_EXCEEDED).timestamp(late.at());
+        } else if (reply instanceof BatchReply.BeforeGcThreshold late) {
+            out.u8(BEFORE_GC_THRESHOLD).timestamp(late.readAt()).timestamp(late.threshold());
         } else if (reply instanceof BatchReply.Uncertain uncertain) {
             out.u8(UNCERTAIN).timestamp(uncertain.at());
         } else {
@@ -129,6 +132,8 @@ public final class ReplyCodec {
             case CONDITION_FAILED -> new BatchReply.ConditionFailed(in.varKey(), readValue(in));
             case REFRESH_FAILED -> new BatchReply.RefreshFailed(in.varKey(), in.timestamp());
             case DEADLINE_EXCEEDED -> new BatchReply.DeadlineExceeded(in.timestamp());
+            case BEFORE_GC_THRESHOLD ->
+                new BatchReply.BeforeGcThreshold(in.timestamp(), in.timestamp());
             case UNCERTAIN -> new BatchReply.Uncertain(in.timestamp());
             case UNAUTHORIZED -> new BatchReply.Unauthorized(in.text());
             case UNAVAILABLE -> new BatchReply.Unavailable(in.text());

@@ -269,6 +269,7 @@ final class PartialBatchSender {
         boolean evaluated = reply instanceof BatchReply.ConditionFailed
                 || reply instanceof BatchReply.RefreshFailed
                 || reply instanceof BatchReply.DeadlineExceeded
+                || reply instanceof BatchReply.BeforeGcThreshold
                 || reply instanceof BatchReply.Uncertain;
         // Evaluated anew, behind whatever the earlier attempt did: had it taken effect, the batch's
         // id would be known.

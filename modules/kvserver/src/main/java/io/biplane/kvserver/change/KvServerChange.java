@@ -189,6 +189,19 @@ public sealed interface KvServerChange extends StateChange {
         }
     }
 
+    /** Versions of a range's rows that were overwritten up to {@code threshold} are gone. */
+    record GarbageCollected(RangeId range, Timestamp threshold) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "range.garbage_collected";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("range", range, "threshold", threshold);
+        }
+    }
+
     /** A node is shown in another state: by itself while it is up, else by the lowest live node. */
     record NodeStateChanged(NodeId node, NodeState state) implements KvServerChange {
         @Override

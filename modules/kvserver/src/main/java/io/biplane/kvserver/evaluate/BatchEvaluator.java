@@ -22,12 +22,14 @@ public final class BatchEvaluator {
     private final Engine engine;
     private final ReplayRecords records;
     private final TimestampCache cache;
+    private final GarbageCollection garbage;
     private final Function<Timestamp, Optional<BatchReply>> refusal;
 
     /**
      * An evaluator for a range's replica.
      *
      * @param keepNanos how long a commit record is kept
+     * @param garbage says how old a read may be
      * @param refusal moves the node's clock up to the time a write gets, or says why not; asked
      *     before anything is changed
      */
@@ -35,8 +37,10 @@ public final class BatchEvaluator {
             Engine engine,
             RangeId range,
             LongSupplier keepNanos,
+            GarbageCollection garbage,
             Function<Timestamp, Optional<BatchReply>> refusal) {
         this.engine = engine;
+        this.garbage = garbage;
         this.refusal = refusal;
         this.records = new ReplayRecords(engine, range, keepNanos);
         this.cache = new TimestampCache(Timestamp.ZERO);
@@ -70,10 +74,6 @@ public final class BatchEvaluator {
             if (!descriptor.span().contains(request.span())) {
                 return Evaluation.failed(new BatchReply.RangeKeyMismatch(List.of(descriptor)));
             }
-        }
-        Optional<BatchReply> tooLate = GarbageCollection.refusal(batch.readAt(), now);
-        if (tooLate.isPresent()) {
-            return Evaluation.failed(tooLate.get());
         }
         return batch.writes() ? write(batch, now) : read(batch, now);
     }
@@ -133,11 +133,15 @@ public final class BatchEvaluator {
         return at;
     }
 
-    private static Optional<BatchReply> run(BatchRequest batch, Pass pass, Timestamp now) {
+    private Optional<BatchReply> run(BatchRequest batch, Pass pass, Timestamp now) {
+        Optional<BatchReply> tooLate = garbage.refusal(batch.readAt(), now);
+        if (tooLate.isPresent()) {
+            return tooLate;
+        }
         for (KvRequest request : batch.requests()) {
             // The versions that would fail an old refresh may be gone.
             Optional<BatchReply> failure = request instanceof KvRequest.Refresh refresh
-                    ? GarbageCollection.refusal(refresh.since(), now).or(() -> pass.run(request))
+                    ? garbage.refusal(refresh.since(), now).or(() -> pass.run(request))
                     : pass.run(request);
             if (failure.isPresent()) {
                 return failure;

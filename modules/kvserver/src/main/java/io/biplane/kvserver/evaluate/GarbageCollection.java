@@ -1,9 +1,7 @@
 package io.biplane.kvserver.evaluate;
 
-import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
-import io.biplane.storage.engine.WriteBatch;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -15,11 +13,11 @@ import java.util.concurrent.TimeUnit;
  * <p>Source: CockroachDB's GC queue and threshold; docs/reference/operations.md §8.
  */
 public final class GarbageCollection {
-    /** What was overwritten longer ago goes. Source: zone configurations, gc.ttlseconds. */
-    static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(14_400);
+    /** Between two looks at most. Our choice: a small part of the default time to live. */
+    private static final long INTERVAL_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
-    /** Between two looks. Our choice: a small part of the above. */
-    private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
+    /** Looks within a shorter time to live. Our choice. */
+    private static final int LOOKS = 4;
 
     /**
      * Versions are kept so much longer than they can be read: the next leaseholder's clock may be
@@ -27,8 +25,20 @@ public final class GarbageCollection {
      */
     private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final long ttlNanos;
+
     /** In virtual time since the beginning; nothing is old enough before. */
-    private long dueAtNanos = TTL_NANOS + INTERVAL_NANOS;
+    private long dueAtNanos;
+
+    /** @param ttlNanos what was overwritten longer ago goes; above 0 */
+    public GarbageCollection(long ttlNanos) {
+        this.ttlNanos = ttlNanos;
+        this.dueAtNanos = ttlNanos + intervalNanos();
+    }
+
+    private long intervalNanos() {
+        return Math.min(INTERVAL_NANOS_MAX, ttlNanos / LOOKS);
+    }
 
     /** Whether it is time to look. */
     public boolean isDue(long nowNanos) {
@@ -36,23 +46,21 @@ public final class GarbageCollection {
     }
 
     /**
-     * What the leaseholder has to replicate now.
+     * The leaseholder looks.
      *
-     * @param span of the range
      * @param now the node's clock
+     * @return what was overwritten up to this time is to go
      */
-    public WriteBatch effect(long nowNanos, Span span, Timestamp now) {
-        dueAtNanos = nowNanos + INTERVAL_NANOS;
-        Timestamp threshold = now.plusNanos(-TTL_NANOS - MARGIN_NANOS);
-        return WriteBatch.builder().collectGarbage(span, threshold).build();
+    public Timestamp look(long nowNanos, Timestamp now) {
+        dueAtNanos = nowNanos + intervalNanos();
+        return now.plusNanos(-ttlNanos - MARGIN_NANOS);
     }
 
     /** Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. */
-    static Optional<BatchReply> refusal(Timestamp readAt, Timestamp now) {
-        if (readAt.isZero() || readAt.wallNanos() >= now.wallNanos() - TTL_NANOS) {
+    Optional<BatchReply> refusal(Timestamp readAt, Timestamp now) {
+        if (readAt.isZero() || readAt.wallNanos() >= now.wallNanos() - ttlNanos) {
             return Optional.empty();
         }
-        return Optional.of(new BatchReply.Unavailable("batch timestamp " + readAt
-                + " must be after replica GC threshold " + now.plusNanos(-TTL_NANOS)));
+        return Optional.of(new BatchReply.BeforeGcThreshold(readAt, now.plusNanos(-ttlNanos)));
     }
 }

@@ -23,16 +23,23 @@ public final class Proposals {
     /** Who waits for a command. Exactly one of its methods is called, once. */
     public interface Waiter {
         /** For what is done again in time if it has no effect. */
-        Waiter NOBODY = new Waiter() {
-            @Override
-            public void onEffect(long index) {}
+        Waiter NOBODY = ofEffect(() -> {});
 
-            @Override
-            public void onNoEffect(ApplyOutcome outcome) {}
+        /** The same for somebody who wants to know that it has had one. */
+        static Waiter ofEffect(Runnable then) {
+            return new Waiter() {
+                @Override
+                public void onEffect(long index) {
+                    then.run();
+                }
 
-            @Override
-            public void onUnknown() {}
-        };
+                @Override
+                public void onNoEffect(ApplyOutcome outcome) {}
+
+                @Override
+                public void onUnknown() {}
+            };
+        }
 
         /** It took effect at this index. */
         void onEffect(long index);

@@ -3,8 +3,6 @@ package io.biplane.kvserver.replica;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.key.Span;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.LeaseKind;
@@ -16,7 +14,6 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
-import io.biplane.kvserver.evaluate.GarbageCollection;
 import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.lease.LeaseStatus;
 import io.biplane.kvserver.log.LogActor;
@@ -59,7 +56,6 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     private final LeaseMoves leaseMoves;
     private final MemberChanger changer;
     private final Truncation truncation;
-    private final GarbageCollection garbage = new GarbageCollection();
     private final Reporter reporter;
     /** Entries up to here were applied in a former life: what they did was reported then. */
     private final long appliedBefore;
@@ -208,11 +204,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         proposer.tick(nowNanos);
         leaseMoves.look();
         leaseMoves.moveUnasked(requests.readSummary());
-        if (garbage.isDue(nowNanos) && leasing.maySatisfy()) {
-            Span span = group.state().orElseThrow().descriptor().span();
-            Timestamp now = context.node().views().clock().now();
-            propose(garbage.effect(nowNanos, span, now), Proposals.Waiter.NOBODY);
-        }
+        requests.collectGarbage(nowNanos);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
@@ -15,12 +16,14 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.Behind;
+import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.Proposed;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.evaluate.BatchEvaluator;
 import io.biplane.kvserver.evaluate.Evaluation;
+import io.biplane.kvserver.evaluate.GarbageCollection;
 import io.biplane.kvserver.evaluate.Latches;
 import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.proposal.Proposals;
@@ -67,6 +70,7 @@ final class Requests {
     private final RaftDriver group;
     private final Leasing leasing;
     private final BatchEvaluator evaluator;
+    private final GarbageCollection garbage;
     private final Host host;
     /** Has {@link #onRead} called with a ticket in a turn of the replica. */
     private final LongConsumer read;
@@ -96,8 +100,14 @@ final class Requests {
         this.read = read;
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
+        this.garbage = new GarbageCollection(
+                context.node().settings().config().replication().gcTtlNanos());
         this.evaluator = new BatchEvaluator(
-                context.engine(), context.range(), this::commitRecordNanos, this::untrusted);
+                context.engine(),
+                context.range(),
+                this::commitRecordNanos,
+                garbage,
+                this::untrusted);
     }
 
     /** A write that is repeated when its record is gone would take effect again. */
@@ -357,6 +367,19 @@ final class Requests {
             release(last.getKey());
             refuse(last.getValue(), Optional.empty());
         }
+    }
+
+    /** Has all replicas drop the versions that no batch may read any more, if that is due. */
+    void collectGarbage(long nowNanos) {
+        if (!garbage.isDue(nowNanos) || !leasing.maySatisfy()) {
+            return;
+        }
+        Span span = group.state().orElseThrow().descriptor().span();
+        Timestamp threshold = garbage.look(nowNanos, clock().now());
+        host.propose(
+                WriteBatch.builder().collectGarbage(span, threshold).build(),
+                Proposals.Waiter.ofEffect(() -> context.services()
+                        .emit(new KvServerChange.GarbageCollected(context.range(), threshold))));
     }
 
     long deadlineNanos() {

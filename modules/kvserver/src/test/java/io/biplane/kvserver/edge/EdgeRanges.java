@@ -21,6 +21,7 @@ import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.evaluate.BatchEvaluator;
 import io.biplane.kvserver.evaluate.Evaluation;
+import io.biplane.kvserver.evaluate.GarbageCollection;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.HeapEngine;
@@ -77,8 +78,15 @@ final class EdgeRanges {
         RangeId id = new RangeId(descriptors.size() + 1L);
         descriptors.add(new RangeDescriptor(id, span, 1, replicas, 4));
         leaseholders.put(id, new NodeId(1));
-        long keepNanos = KvConfig.defaults().replication().commitRecordNanos();
-        evaluators.put(id, new BatchEvaluator(engine, id, () -> keepNanos, at -> Optional.empty()));
+        KvConfig.ReplicationSettings kept = KvConfig.defaults().replication();
+        evaluators.put(
+                id,
+                new BatchEvaluator(
+                        engine,
+                        id,
+                        kept::commitRecordNanos,
+                        new GarbageCollection(kept.gcTtlNanos()),
+                        at -> Optional.empty()));
     }
 
     RangeDescriptor meta() {

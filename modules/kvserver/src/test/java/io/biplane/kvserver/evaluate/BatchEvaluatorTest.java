@@ -120,6 +120,25 @@ class BatchEvaluatorTest {
     }
 
     @Test
+    void when_a_commit_has_read_what_may_be_collected_then_it_writes_nothing() {
+        Timestamp readAt = range.now();
+        range.pass(EvaluatorFixture.TTL_NANOS);
+        Evaluation commit = range.evaluate(
+                range.batch(new KvRequest.Refresh(Span.of(key("a")), readAt), put("b", "mine")));
+        assertThat(commit.reply()).isInstanceOf(BatchReply.BeforeGcThreshold.class);
+        assertThat(commit.effect()).isEmpty();
+    }
+
+    @Test
+    void when_a_commit_is_sent_again_after_its_reads_are_collected_then_it_is_answered_as_before() {
+        Timestamp readAt = range.now();
+        BatchRequest batch = range.batch(readAt, readAt, put("a", "1"));
+        Timestamp at = range.ok(batch).at();
+        range.pass(EvaluatorFixture.TTL_NANOS);
+        assertThat(range.ok(batch).at()).isEqualTo(at);
+    }
+
+    @Test
     void when_a_write_is_pushed_to_its_deadline_then_it_writes_nothing() {
         Timestamp deadline = range.now().plusNanos(7_000);
         range.newLeaseAt(deadline);

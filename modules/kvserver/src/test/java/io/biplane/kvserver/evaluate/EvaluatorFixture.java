@@ -26,12 +26,17 @@ import java.util.StringJoiner;
 /** One range on a heap engine, whose effects are applied at once. */
 final class EvaluatorFixture {
     static final long KEEP_NANOS = 120_000_000_000L;
+    static final long TTL_NANOS = 14_400_000_000_000L;
     static final RangeDescriptor RANGE =
             new RangeDescriptor(new RangeId(1), new Span(key("0"), key("~")), 1, List.of(), 1);
 
     private final Engine engine = HeapEngine.open(FakeDisk.immediate());
     private final BatchEvaluator evaluator = new BatchEvaluator(
-            engine, RANGE.id(), () -> KEEP_NANOS, at -> java.util.Optional.empty());
+            engine,
+            RANGE.id(),
+            () -> KEEP_NANOS,
+            new GarbageCollection(TTL_NANOS),
+            at -> java.util.Optional.empty());
     private long wallNanos = 1_000_000_000L;
     private final HybridClock clock = new HybridClock(() -> wallNanos, Long.MAX_VALUE);
     private long nextTxn = 1;

@@ -60,17 +60,17 @@ class GarbageCollectionTest {
             assertThat(cluster.get(nodes, key)).contains("newest");
             assertThat(read(cluster, key, old))
                     .isInstanceOfSatisfying(
-                            BatchReply.Unavailable.class,
-                            late -> assertThat(late.reason())
-                                    .startsWith("batch timestamp " + old
-                                            + " must be after replica GC threshold "));
+                            BatchReply.BeforeGcThreshold.class,
+                            late -> assertThat(late.readAt())
+                                    .isEqualTo(old)
+                                    .isLessThan(late.threshold()));
             Key unchanged = KvCluster.key(0, 2);
             assertThat(cluster.ask(
                             1,
                             new KvRequest.Refresh(Span.of(unchanged), old),
                             new KvRequest.Put(unchanged, new byte[1])))
                     .as("the commit of what has read back then")
-                    .isInstanceOf(BatchReply.Unavailable.class);
+                    .isInstanceOf(BatchReply.BeforeGcThreshold.class);
         }
     }
 

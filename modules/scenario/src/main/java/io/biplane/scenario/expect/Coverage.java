@@ -32,6 +32,8 @@ public record Coverage(
                 "range.snapshot",
                 "a leader began to send a snapshot; event(range.snapshot_delivered) says that one arrived"),
         REPLICAS_CHANGED("range.replicas", "a range's set of replicas changed"),
+        GARBAGE_COLLECTED(
+                "range.garbage_collected", "a range dropped what is older than timings.gc_ttl"),
         HEARTBEAT_FAILED("liveness.heartbeat_failed", "a node could not renew its liveness"),
         EPOCH_BUMPED("liveness.epoch_bumped", "a node's liveness epoch was raised by another"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),

@@ -201,17 +201,24 @@ public record KvConfig(
      *     {@code RaftLogTruncationThreshold})
      * @param commitRecordNanos a record that a write took effect is kept so long, or for twice a
      *     sender's patience if that is more
+     * @param gcTtlNanos versions of rows go that were overwritten longer ago, 4 h (CockroachDB's
+     *     zone configurations, {@code gc.ttlseconds})
      */
     public record ReplicationSettings(
-            long queueIntervalNanos, long logTruncationBytes, long commitRecordNanos) {
+            long queueIntervalNanos,
+            long logTruncationBytes,
+            long commitRecordNanos,
+            long gcTtlNanos) {
         public ReplicationSettings {
             Nanos.positive(queueIntervalNanos, "replicate queue interval");
             Nanos.positive(logTruncationBytes, "log truncation size");
             Nanos.positive(commitRecordNanos, "life of commit records");
+            Nanos.positive(gcTtlNanos, "life of old versions");
         }
 
         static ReplicationSettings defaults() {
-            return new ReplicationSettings(60 * Nanos.SECONDS, 16L << 20, 120 * Nanos.SECONDS);
+            return new ReplicationSettings(
+                    60 * Nanos.SECONDS, 16L << 20, 120 * Nanos.SECONDS, 14_400 * Nanos.SECONDS);
         }
     }
 }

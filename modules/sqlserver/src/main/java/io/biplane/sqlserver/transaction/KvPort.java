@@ -197,6 +197,12 @@ public final class KvPort implements KvConnection {
         if (reply instanceof BatchReply.Unavailable unavailable) {
             return SqlError.of(SqlState.UNCATEGORIZED, UNAVAILABLE + unavailable.reason());
         }
+        if (reply instanceof BatchReply.BeforeGcThreshold late) {
+            return SqlError.of(
+                    SqlState.UNCATEGORIZED,
+                    "batch timestamp " + late.readAt() + " must be after replica GC threshold "
+                            + late.threshold());
+        }
         if (reply instanceof BatchReply.ClockUntrusted untrusted) {
             return SqlError.of(SqlState.UNCATEGORIZED, untrusted.message());
         }

@@ -16,6 +16,8 @@ import io.biplane.settings.kv.KvConfig.RaftTimings;
 import io.biplane.settings.kv.KvConfig.ReplicationSettings;
 import io.biplane.settings.kv.KvConfig.RoutingTimings;
 
+import java.util.concurrent.TimeUnit;
+
 /** Binds {@code timings}: those that do not go together are a mistake of the file. */
 final class TimingBinder {
     private static final KvConfig DEFAULTS = KvConfig.defaults();
@@ -38,7 +40,8 @@ final class TimingBinder {
         boolean isPositive = isPositive(TimingKeys.NETWORK_TIMEOUT)
                 & isPositive(TimingKeys.RAFT_TICK)
                 & isPositive(TimingKeys.REPLICATE_QUEUE)
-                & isPositive(TimingKeys.STORE_LIVENESS_HEARTBEAT);
+                & isPositive(TimingKeys.STORE_LIVENESS_HEARTBEAT)
+                & keepsVersions();
         boolean isRenewed = isRenewed(
                         TimingKeys.RANGE_LEASE,
                         fields.value(TimingKeys.RANGE_LEASE) / 2,
@@ -114,7 +117,8 @@ final class TimingBinder {
                 new ReplicationSettings(
                         fields.value(TimingKeys.REPLICATE_QUEUE),
                         fields.value(TimingKeys.RAFT_LOG_TRUNCATION),
-                        DEFAULTS.replication().commitRecordNanos()));
+                        DEFAULTS.replication().commitRecordNanos(),
+                        fields.value(TimingKeys.GC_TTL)));
     }
 
     /** How long a node takes to start; reports a start without an end. */
@@ -133,6 +137,12 @@ final class TimingBinder {
 
     private boolean isPositive(SchemaKey<Long> key) {
         return fields.value(key) > 0 || refuse(key, fields.value(key), "it must be above 0s");
+    }
+
+    private boolean keepsVersions() {
+        long nanos = fields.value(TimingKeys.GC_TTL);
+        return nanos >= TimeUnit.SECONDS.toNanos(1)
+                || refuse(TimingKeys.GC_TTL, nanos, "gc.ttlseconds is 1s at least");
     }
 
     private boolean hasHeartbeats() {

@@ -68,6 +68,12 @@ public final class TimingKeys {
             "16MiB",
             "COCKROACH_RAFT_LOG_TRUNCATION_THRESHOLD. A Raft log is cut when it is longer, or every 2,000 entries; who was "
                     + "away needs a snapshot then.");
+    public static final SchemaKey<Long> GC_TTL = defaulted(
+            "gc_ttl",
+            Quantities.DURATION,
+            "4h",
+            "gc.ttlseconds of all zones. Versions of rows go that were overwritten longer ago; a "
+                    + "transaction that is older fails.");
 
     /**
      * Source of the default: a few seconds are CockroachDB's aim for a whole node
@@ -95,6 +101,7 @@ public final class TimingKeys {
             STORE_LIVENESS_SUPPORT,
             REPLICATE_QUEUE,
             RAFT_LOG_TRUNCATION,
+            GC_TTL,
             START);
 
     private TimingKeys() {}
