@@ -227,17 +227,17 @@ final class LastingFaults {
 
     /** Names of the machines that are under a fault which is felt now, and of one of some steps. */
     List<String> hindered(Predicate<TimelineStep> isMeant) {
-        List<SimNode> ended = selfEnded.since(0);
+        // The end of a fault does not start a node that somebody else has ended.
+        List<String> down = world.clusters().nodes().stream()
+                .filter(node -> !node.isRunning() && !node.endedItselfSince(0))
+                .map(SimNode::name)
+                .toList();
         return lasting.values().stream()
                 .filter(fault -> isMeant.test(fault.firing().step()))
                 .filter(fault -> !showsInPowerLoss(fault.firing().step().verb()))
                 .flatMap(fault -> fault.firing().sides().stream())
                 .flatMap(List::stream)
-                // The end of a fault does not start a node that somebody else has ended.
-                .filter(name -> world.clusters().nodes().stream()
-                        .noneMatch(node -> node.name().equals(name)
-                                && !node.isRunning()
-                                && !ended.contains(node)))
+                .filter(name -> !down.contains(name))
                 .toList();
     }
 
