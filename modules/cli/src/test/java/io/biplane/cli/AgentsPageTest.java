@@ -48,10 +48,10 @@ class AgentsPageTest {
         Path file = Files.writeString(folder.resolve("small.yaml"), """
                 scenario: a step, a check and a bound
                 clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
-                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5 } }
-                timeline: [{ at: 1s, pause: n1, for: 100ms }]
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5, timeout: 200ms } }
+                timeline: [{ at: 1s, pause: n1, for: 300ms }]
                 horizon: 2s
-                expect: { always: [raft_safety], overall: { kv.errors: 0 } }
+                expect: { always: [raft_safety], overall: { kv.errors: at least 1 } }
                 """);
         Session session =
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /**
  * Whole runs of a small scenario through the command: files, codes, replay, interruption, crash.
@@ -84,6 +85,35 @@ class RunTest {
         assertThat(diverged.err())
                 .contains(
                         "the replay diverged", "the traces part after the last checkpoint, at 0s");
+    }
+
+    @Test
+    void when_clientsHaveErrors_then_eachReportSaysWhichAndTheyAddUp() throws Exception {
+        Path file = Files.writeString(folder.resolve("errors.yaml"), """
+                scenario: refused logins, lost connections and time-outs
+                horizon: 9s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 10/s, read_percent: 0, timeout: 2s } }
+                timeline:
+                  - { at: 1s, pause: n1, for: 3s }
+                  - { at: 5s, disk_stall: n1 }
+                  - { at: 5500ms, kill: n1 }
+                expect: { overall: { kv.errors: 0 } }
+                """);
+        Session compact = session();
+        assertThat(compact.run("run", file.toString(), "--summary", "compact")).isEqualTo(1);
+        String[] told = {"08006 connection to n1 lost", "no answer within 2000 ms, never sent"};
+        assertThat(compact.out()).contains(told);
+        Path run = folder.resolve("store/latest");
+        for (String report : List.of("report.html", "results.json", "junit.xml")) {
+            assertThat(run.resolve(report)).content().contains(told);
+        }
+        int listed = Pattern.compile("kv, (\\d+) due")
+                .matcher(compact.out())
+                .results()
+                .mapToInt(line -> Integer.parseInt(line.group(1)))
+                .sum();
+        assertThat(compact.out()).contains("kv.errors = " + listed + " ");
     }
 
     /** Another build's run is stood for by a digest that was changed at 10 s. */

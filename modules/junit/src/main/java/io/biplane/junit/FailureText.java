@@ -3,6 +3,7 @@ package io.biplane.junit;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.shrink.Part;
 import io.biplane.report.page.StoryText;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunResult;
@@ -113,6 +114,9 @@ final class FailureText {
                     text.append(first == 0 ? "" : "\n  … " + first + " lines are in the report");
                     story.subList(first, story.size())
                             .forEach(line -> text.append("\n").append(line));
+                    List<ErrorTotal> errors = variant.errorsBesideBounds();
+                    text.append(errors.isEmpty() ? "" : "\n\nErrors of clients");
+                    errors.forEach(error -> text.append("\n  ").append(error.line()));
                 }));
         failed.run()
                 .ifPresent(

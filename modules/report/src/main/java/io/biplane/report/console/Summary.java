@@ -1,7 +1,9 @@
 package io.biplane.report.console;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Outage;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.OperationTotal;
@@ -45,8 +47,8 @@ public final class Summary {
     /**
      * A summary.
      *
-     * @param full with totals, phases and causes; without, checks and thresholds only
-     *     ({@code --summary compact})
+     * @param full with totals, phases and causes; without, checks, thresholds and the errors of
+     *     loads that break one ({@code --summary compact})
      * @param out gets each line, without its end
      */
     public Summary(Style style, boolean full, Consumer<String> out) {
@@ -66,8 +68,11 @@ public final class Summary {
                 totals(variant);
                 overTime(variant);
                 phases(variant);
+                errors(variant.traffic().errors());
                 causes(variant);
                 machines(variant);
+            } else {
+                errors(variant.errorsBesideBounds());
             }
             checks(variant);
             thresholds(variant);
@@ -201,6 +206,15 @@ public final class Summary {
 
     private static String name(OperationTotal total) {
         return total.virtualCluster() + ": " + total.load() + " " + total.operation();
+    }
+
+    private void errors(List<ErrorTotal> errors) {
+        if (!errors.isEmpty()) {
+            block("ERRORS   what the first of each kind was told");
+            Worst<ErrorTotal> worst = Worst.of(errors, Comparator.comparingLong(ErrorTotal::count));
+            worst.shown().forEach(error -> line("    " + style.plain(Visible.line(error.line()))));
+            worst.rest("kinds of errors", "results.json").ifPresent(this::line);
+        }
     }
 
     private void causes(VariantResult variant) {

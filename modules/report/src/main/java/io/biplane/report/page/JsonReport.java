@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.biplane.report.export.CausesJson;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.MachineUse;
@@ -83,6 +84,7 @@ public final class JsonReport implements ReportWriter {
         json.writeEndArray();
         json.writeStringField("digest", variant.trace().digest());
         json.writeNumberField("ended_at_ns", variant.trace().endedAtNanos());
+        errors(json, variant.traffic().errors());
         json.writeNumberField("events", variant.trace().eventCount());
         json.writeArrayFieldStart("faults");
         for (FaultWindow fault : variant.course().faults()) {
@@ -130,6 +132,20 @@ public final class JsonReport implements ReportWriter {
         json.writeStringField("variant", variant.variant().label());
         json.writeStringField("verdict", word(variant.verdict()));
         json.writeEndObject();
+    }
+
+    private static void errors(JsonGenerator json, List<ErrorTotal> errors) throws IOException {
+        json.writeArrayFieldStart("errors");
+        for (ErrorTotal error : errors) {
+            json.writeStartObject();
+            json.writeNumberField("count", error.count());
+            json.writeNumberField("first_due_at_ns", error.firstDueAtNanos());
+            json.writeNumberField("last_due_at_ns", error.lastDueAtNanos());
+            json.writeStringField("load", error.load());
+            json.writeStringField("text", error.text());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private static void buggified(JsonGenerator json, Map<String, Long> fired) throws IOException {

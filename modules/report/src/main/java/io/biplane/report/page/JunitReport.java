@@ -4,6 +4,7 @@ import io.biplane.checker.history.Visible;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ReportWriter;
@@ -31,7 +32,8 @@ import javax.xml.stream.XMLStreamWriter;
  * the run, so that equal runs give equal files.
  */
 public final class JunitReport implements ReportWriter {
-    private record Case(String name, Outcome outcome, String detail, String place) {}
+    /** @param lines its place in the file, and what else there is to say of a failure */
+    private record Case(String name, Outcome outcome, String detail, List<String> lines) {}
 
     @Override
     public String format() {
@@ -118,25 +120,32 @@ public final class JunitReport implements ReportWriter {
     private static List<Case> cases(VariantResult variant) {
         Stream<Case> checks = variant.findings().checks().stream().map(JunitReport::ofCheck);
         Stream<Case> thresholds =
-                variant.findings().thresholds().stream().map(JunitReport::ofThreshold);
+                variant.findings().thresholds().stream().map(bound -> ofThreshold(bound, variant));
         // A note alone makes a run inconclusive, such as that of a step which never fired.
         Stream<Case> notes = variant.findings().notes().stream()
-                .map(note -> new Case(note, Outcome.UNKNOWN, note, ""));
+                .map(note -> new Case(note, Outcome.UNKNOWN, note, List.of()));
         return Stream.of(checks, thresholds, notes).flatMap(cases -> cases).toList();
     }
 
     private static Case ofCheck(CheckResult check) {
         return new Case(
-                check.name(), check.outcome(), check.detail(), check.position().toString());
+                check.name(),
+                check.outcome(),
+                check.detail(),
+                List.of(check.position().toString()));
     }
 
-    private static Case ofThreshold(ThresholdResult result) {
+    private static Case ofThreshold(ThresholdResult result, VariantResult variant) {
         String step = result.step().isEmpty() ? "" : " [" + result.step() + "]";
         return new Case(
                 result.threshold().text() + step,
                 result.outcome(),
                 "measured " + result.measured(),
-                result.threshold().position().toString());
+                Stream.concat(
+                                Stream.of(result.threshold().position().toString()),
+                                variant.traffic().errorsBeside(result).stream()
+                                        .map(ErrorTotal::line))
+                        .toList());
     }
 
     private static void begin(XMLStreamWriter xml, String scenario, String name)
@@ -156,7 +165,10 @@ public final class JunitReport implements ReportWriter {
             // Surefire's reports count a failure without one as a success.
             xml.writeAttribute("type", "biplane.Run");
             xml.writeAttribute("message", Visible.lines(replay + ": " + one.detail()));
-            xml.writeCharacters(Visible.line(one.place()) + "\n[[ATTACHMENT|report.html]]");
+            for (String line : one.lines()) {
+                xml.writeCharacters(Visible.line(line) + "\n");
+            }
+            xml.writeCharacters("[[ATTACHMENT|report.html]]");
             xml.writeEndElement();
             line(xml, 2);
         } else if (one.outcome() == Outcome.UNKNOWN) {

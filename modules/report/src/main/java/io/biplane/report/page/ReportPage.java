@@ -36,6 +36,7 @@ final class ReportPage {
         html.raw("<p>Milliseconds. Coloured: at least twice as slow as before the first step, or ");
         html.raw("errors.</p>\n");
         PhaseTable.write(result.variants(), html);
+        result.variants().forEach(variant -> ErrorTable.write(variant, html));
         html.heading("expectations", "What was expected, and what was seen");
         ExpectationTable.write(result, html);
         MissedSteps.write(result, html);

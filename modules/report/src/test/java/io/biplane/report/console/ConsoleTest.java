@@ -10,6 +10,7 @@ import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.ChangesSeen;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.Subject;
@@ -227,7 +228,13 @@ class ConsoleTest {
                         List.of(all),
                         List.of(new Phase("before", 0, 10 * SECOND, List.of(read))),
                         List.of(),
-                        List.of()),
+                        List.of(),
+                        List.of(new ErrorTotal(
+                                "kv",
+                                "40003 result is ambiguous",
+                                3,
+                                12_100_000_000L,
+                                14 * SECOND))),
                 new VariantResult.Findings(
                         checks,
                         thresholds,

@@ -105,6 +105,7 @@ final class CrowdedRunTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of()),
                 VariantResult.Findings.NONE,
                 new VariantResult.Course(

@@ -40,7 +40,7 @@ final class PhaseTableTest {
                 RunVerdict.PASSED,
                 new VariantResult.Trace(20 * SECOND, "0", 0),
                 new VariantResult.Traffic(
-                        List.of(), List.of(), List.of(), phases, List.of(), List.of()),
+                        List.of(), List.of(), List.of(), phases, List.of(), List.of(), List.of()),
                 VariantResult.Findings.NONE,
                 new VariantResult.Course(
                         List.of(), List.of(), List.of(), List.of(), ChangesSeen.NONE, Map.of()),

@@ -71,6 +71,7 @@ final class StoryTest {
                         List.of(),
                         List.of(new Phase("before", 0, 5 * SECOND, List.of(before))),
                         List.of(),
+                        List.of(),
                         List.of()),
                 new VariantResult.Findings(checks, List.of(), List.of(), List.of(), List.of()),
                 new VariantResult.Course(

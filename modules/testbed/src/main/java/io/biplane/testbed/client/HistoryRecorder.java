@@ -98,8 +98,9 @@ final class HistoryRecorder implements OperationRecorder {
     }
 
     @Override
-    public void refused(ClientConfig client, long atNanos, Pending pending) {
+    public void refused(ClientConfig client, long atNanos, Pending pending, String why) {
         neverSent(client, atNanos, pending, "never sent: the connection was refused");
+        tally(client, pending, why + ", at the login");
         over(client, atNanos, pending, Samples.Outcome.FAILED, "the connection was refused");
     }
 
@@ -114,7 +115,12 @@ final class HistoryRecorder implements OperationRecorder {
         } else {
             neverSent(client, atNanos, pending, waited(pending, atNanos) + why + ", never sent");
         }
+        tally(client, pending, "no answer " + why + (pending.wasSent() ? "" : ", never sent"));
         over(client, atNanos, pending, Samples.Outcome.UNANSWERED, "");
+    }
+
+    private void tally(ClientConfig client, Pending pending, String error) {
+        loads.get(client.load().name()).errors().add(error, pending.dueAtNanos());
     }
 
     /** An operation that is over for its client and not for the history. */
@@ -196,6 +202,9 @@ final class HistoryRecorder implements OperationRecorder {
             processByClient.put(client.name(), history.newProcess());
         }
         if (given == null) {
+            if (type != Type.OK) {
+                tally(client, pending, ending.error());
+            }
             over(client, atNanos, pending, ending.outcome(), ending.error());
         }
     }

@@ -2,6 +2,7 @@ package io.biplane.testbed.client;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 
 import java.util.ArrayList;
@@ -11,12 +12,14 @@ import java.util.List;
 public final class Load {
     private final LoadConfig config;
     private final Samples samples;
+    private final ErrorTally errors;
     private final List<ActorRef<SqlClient.Command>> clients = new ArrayList<>();
 
     Load(LoadConfig config) {
         this.config = config;
         this.samples = new Samples(
                 config.virtualCluster(), config.name(), config.schedule().isClosedLoop());
+        this.errors = new ErrorTally(config.name());
     }
 
     /** What it was begun with. */
@@ -27,6 +30,11 @@ public final class Load {
     /** What its operations came to so far. */
     public Samples samples() {
         return samples;
+    }
+
+    /** What its clients were told so far where an operation did not end well. */
+    public ErrorTally errors() {
+        return errors;
     }
 
     /** Each client gives its connection up, if it has one, and makes another. */

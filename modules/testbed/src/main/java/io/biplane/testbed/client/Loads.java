@@ -16,6 +16,7 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 import io.biplane.testbed.workload.Workload;
@@ -291,6 +292,13 @@ public final class Loads {
     /** What each load's operations came to, in the order they were added. */
     public List<Samples> samples() {
         return loads.values().stream().map(Load::samples).toList();
+    }
+
+    /** What their clients were told where an operation did not end well, load after load. */
+    public List<ErrorTotal> errors() {
+        return loads.values().stream()
+                .flatMap(load -> load.errors().totals().stream())
+                .toList();
     }
 
     /**

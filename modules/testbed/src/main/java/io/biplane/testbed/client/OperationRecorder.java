@@ -23,8 +23,12 @@ interface OperationRecorder {
     /** An operation was first sent. */
     void invoked(ClientConfig client, String node, long atNanos, Pending pending);
 
-    /** An operation was due and not sent, as the connection was refused. */
-    void refused(ClientConfig client, long atNanos, Pending pending);
+    /**
+     * An operation was due and not sent, as the connection was refused.
+     *
+     * @param why SQLSTATE and text of the refusal
+     */
+    void refused(ClientConfig client, long atNanos, Pending pending, String why);
 
     /** An operation has no answer: it was never sent, or the load ended while it was under way. */
     void unanswered(ClientConfig client, long atNanos, Pending pending, String why);

@@ -422,7 +422,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (pending.wasSent()) {
             over(pending, Ending.without(pending, Samples.Outcome.FAILED, why));
         } else {
-            recorder.refused(config, sinceZero(), pending);
+            recorder.refused(config, sinceZero(), pending, why);
             goOnBehind(pending, why);
         }
     }

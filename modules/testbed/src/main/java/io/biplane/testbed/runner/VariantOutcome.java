@@ -272,7 +272,8 @@ final class VariantOutcome {
                 virtualClusters(),
                 phases,
                 outages(endNanos),
-                afterFaults(endNanos));
+                afterFaults(endNanos),
+                loads.errors());
     }
 
     private List<AfterFaults> afterFaults(long endNanos) {

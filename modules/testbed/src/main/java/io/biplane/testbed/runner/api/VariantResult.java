@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.api;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
@@ -7,6 +8,7 @@ import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
@@ -121,6 +123,7 @@ public record VariantResult(
      * @param outages of each load, load after load
      * @param afterFaults of each load, what was due when the last fault was over, whatever an
      *     administrator was still doing
+     * @param errors what clients were told, load after load, the most frequent first
      */
     public record Traffic(
             List<Tick> ticks,
@@ -128,10 +131,11 @@ public record VariantResult(
             List<OperationTotal> virtualClusters,
             List<Phase> phases,
             List<Silences.Silence> outages,
-            List<AfterFaults> afterFaults) {
+            List<AfterFaults> afterFaults,
+            List<ErrorTotal> errors) {
         /** Of a run without clients. */
-        public static final Traffic NONE =
-                new Traffic(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        public static final Traffic NONE = new Traffic(
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
         public Traffic {
             ticks = List.copyOf(ticks);
@@ -140,6 +144,17 @@ public record VariantResult(
             phases = List.copyOf(phases);
             outages = List.copyOf(outages);
             afterFaults = List.copyOf(afterFaults);
+            errors = List.copyOf(errors);
+        }
+
+        /** Those of the whole run, of the load whose bound is broken; else none. */
+        public List<ErrorTotal> errorsBeside(ThresholdResult bound) {
+            return bound.outcome() == Outcome.BROKEN
+                            && bound.threshold().metric() instanceof Metric.OfLoad of
+                    ? errors.stream()
+                            .filter(error -> error.load().equals(of.load()))
+                            .toList()
+                    : List.of();
         }
 
         /**
@@ -191,6 +206,14 @@ public record VariantResult(
                     .forEach(step -> idle.add(step.step()));
             return faults.stream().filter(fault -> !idle.contains(fault.step())).toList();
         }
+    }
+
+    /** The errors of the loads of which a bound is broken. */
+    public List<ErrorTotal> errorsBesideBounds() {
+        return findings.thresholds().stream()
+                .flatMap(bound -> traffic.errorsBeside(bound).stream())
+                .distinct()
+                .toList();
     }
 
     /** Its phases in order, by {@linkplain Phase#namesAmong their names} beside other variants. */

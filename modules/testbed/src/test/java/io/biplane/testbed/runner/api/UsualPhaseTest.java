@@ -15,7 +15,7 @@ class UsualPhaseTest {
     private static String usual(String... phases) {
         List<Phase> all =
                 Stream.of(phases).map(name -> new Phase(name, 0, 1, List.of())).toList();
-        return new Traffic(List.of(), List.of(), List.of(), all, List.of(), List.of())
+        return new Traffic(List.of(), List.of(), List.of(), all, List.of(), List.of(), List.of())
                 .usual()
                 .map(Phase::name)
                 .orElse("");
