@@ -33,7 +33,8 @@ public record Coverage(
                 "a leader began to send a snapshot; event(range.snapshot_delivered) says that one arrived"),
         REPLICAS_CHANGED("range.replicas", "a range's set of replicas changed"),
         GARBAGE_COLLECTED(
-                "range.garbage_collected", "a range dropped what is older than timings.gc_ttl"),
+                "range.garbage_collected",
+                "a range was swept of what is older than timings.gc_ttl, if it had any"),
         HEARTBEAT_FAILED("liveness.heartbeat_failed", "a node could not renew its liveness"),
         EPOCH_BUMPED("liveness.epoch_bumped", "a node's liveness epoch was raised by another"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),

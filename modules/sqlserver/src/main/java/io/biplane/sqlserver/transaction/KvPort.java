@@ -37,6 +37,7 @@ import java.util.function.Supplier;
  */
 public final class KvPort implements KvConnection {
     private static final String UNAVAILABLE = "replica unavailable: ";
+    private static final String GC_THRESHOLD = " must be after replica GC threshold ";
 
     private final Setup setup;
     private final ActorRef<BatchAnswer> answers;
@@ -200,8 +201,7 @@ public final class KvPort implements KvConnection {
         if (reply instanceof BatchReply.BeforeGcThreshold late) {
             return SqlError.of(
                     SqlState.UNCATEGORIZED,
-                    "batch timestamp " + late.readAt() + " must be after replica GC threshold "
-                            + late.threshold());
+                    "batch timestamp " + late.readAt() + GC_THRESHOLD + late.threshold());
         }
         if (reply instanceof BatchReply.ClockUntrusted untrusted) {
             return SqlError.of(SqlState.UNCATEGORIZED, untrusted.message());
@@ -229,6 +229,11 @@ public final class KvPort implements KvConnection {
      */
     public static boolean isUnavailable(SqlError error) {
         return error.state() == SqlState.UNCATEGORIZED && error.message().startsWith(UNAVAILABLE);
+    }
+
+    /** Whether an error says that a transaction has taken longer than old versions are kept. */
+    public static boolean isBeforeGcThreshold(SqlError error) {
+        return error.state() == SqlState.UNCATEGORIZED && error.message().contains(GC_THRESHOLD);
     }
 
     private static SqlError retry(String cause) {

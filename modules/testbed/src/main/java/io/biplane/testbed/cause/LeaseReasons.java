@@ -112,7 +112,7 @@ final class LeaseReasons {
                                 + (gap.next().isEmpty() && minority.untilNanos() == gap.untilNanos()
                                         ? " to the end"
                                         : " to " + Troubles.seconds(minority.untilNanos()))
-                                + ": " + minority.text(voters)));
+                                + ": " + minority.text(voters, troubles.facts())));
     }
 
     /**
@@ -145,9 +145,12 @@ final class LeaseReasons {
             return untilNanos - fromNanos;
         }
 
-        String text(List<String> voters) {
+        String text(List<String> voters, RunFacts facts) {
+            boolean hasStart =
+                    down.stream().anyMatch(host -> facts.wasStarting(host, fromNanos, untilNanos));
             return String.join(", ", down) + (down.size() == 1 ? " was" : " were")
-                    + (isInTurns ? " down in turns, with " : " down, with ")
+                    + (hasStart ? " down or starting" : " down")
+                    + (isInTurns ? " in turns, with " : ", with ")
                     + down.size() + " of its " + voters.size() + " replicas";
         }
     }

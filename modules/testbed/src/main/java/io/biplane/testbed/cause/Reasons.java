@@ -2,6 +2,7 @@ package io.biplane.testbed.cause;
 
 import static io.biplane.testbed.cause.PathWaits.machine;
 
+import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
@@ -316,16 +317,37 @@ public final class Reasons {
                         + (without.untilNanos() == Long.MAX_VALUE
                                 ? " on"
                                 : " to " + Troubles.seconds(without.untilNanos())))));
-        troubles.nodes().stream()
+        List<Trouble> downs = troubles.nodes().stream()
                 .filter(node -> SimClusters.nameIn(node).equals(cluster))
                 .flatMap(node ->
                         troubles
                                 .condition(node, from - CHECKING_NANOS_MAX, from, Kind.SERVICE)
                                 .stream())
                 .filter(down -> down.kind() == Kind.PROCESS_DOWN || down.kind() == Kind.SERVICE)
+                .toList();
+        troubles.facts()
+                .lastMarkedDown(load, from)
+                .filter(node -> downs.stream().noneMatch(down -> down.host().equals(node)))
+                .flatMap(node -> notLive(node, from))
+                .ifPresent(chain::add);
+        downs.stream()
                 .max(Comparator.comparingLong(Trouble::fromNanos))
                 .ifPresent(last -> chain.addAll(troubles.withStep(last.host(), last)));
         return chain;
+    }
+
+    /** A node that runs is not ready while its liveness record has run out. */
+    private Optional<Cause> notLive(String node, long markedNanos) {
+        return troubles.facts()
+                .last(
+                        markedNanos - CHECKING_NANOS_MAX,
+                        markedNanos,
+                        (host, change) -> host.equals(node)
+                                && change instanceof KvServerChange.HeartbeatFailed)
+                .map(failed -> new Cause(
+                        Kind.SESSION,
+                        markedNanos,
+                        node + ", the last, ran, and could not renew its liveness record"));
     }
 
     /** The range that says where all others are. */

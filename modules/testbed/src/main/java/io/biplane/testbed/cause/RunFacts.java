@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * What a run told that may be a reason for something: processes that ended or stood still, and what
@@ -31,6 +32,11 @@ public final class RunFacts {
     private final List<Trouble> past = new ArrayList<>();
     /** By machine; asked at each stage of each path that is read. */
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
+    /**
+     * By machine and the instant at which a process was launched: when its replicas began to work,
+     * or it ended before; {@link Long#MAX_VALUE} until one of both is known.
+     */
+    private final Map<String, TreeMap<Long, Long>> starts = new TreeMap<>();
     /** When machines got an empty disk. */
     private final Map<String, TreeSet<Long>> wipes = new TreeMap<>();
     /** When machines refused a timestamp, or had one refused. */
@@ -89,6 +95,12 @@ public final class RunFacts {
             told.add(new Told(atNanos, host, lease));
         } else if (change instanceof KvServerChange.EpochBumped bumped) {
             told.add(new Told(atNanos, host, bumped));
+        } else if (change instanceof KvServerChange.HeartbeatFailed failed) {
+            told.add(new Told(atNanos, host, failed));
+        } else if (change instanceof KvServerChange.ClockWaitBegun wait) {
+            startEnds(atNanos + wait.leftNanos(), host);
+        } else if (change instanceof NodeChange.NodeBooted) {
+            startEnds(atNanos, host);
         } else if (change instanceof KvServerChange.SupportKept kept) {
             told.add(new Told(atNanos, host, kept));
         } else if (change instanceof TestbedChange.BackendMarked marked) {
@@ -157,6 +169,7 @@ public final class RunFacts {
      */
     private void boot(long atNanos, String host) {
         end(atNanos, host + " process");
+        starts.computeIfAbsent(host, first -> new TreeMap<>()).put(atNanos, Long.MAX_VALUE);
         draining.remove(host);
         Set<String> lacked = new TreeSet<>();
         for (Trouble other : List.copyOf(open.values())) {
@@ -169,7 +182,16 @@ public final class RunFacts {
         }
     }
 
+    /** The last start on a machine is over by then. */
+    private void startEnds(long atNanos, String host) {
+        TreeMap<Long, Long> own = starts.get(host);
+        if (own != null) {
+            own.merge(own.lastKey(), atNanos, Math::min);
+        }
+    }
+
     private void down(long atNanos, String host, String text) {
+        startEnds(atNanos, host);
         if (!open.containsKey(host + " process")) {
             end(atNanos, host + " ");
         }
@@ -271,17 +293,43 @@ public final class RunFacts {
     }
 
     /**
-     * As {@link #withoutProcess}, for a replica that the machine has had since an instant: after a
-     * wipe it is away for good, whoever starts there.
+     * As {@link #withoutProcess}, for a replica that the machine has had since an instant: it is
+     * away while the next process starts, too, and after a wipe for good, whoever starts there.
      */
     List<Trouble> withoutReplica(String host, long placedNanos, long from, long until) {
         Long wiped = wipes.getOrDefault(host, new TreeSet<>()).ceiling(placedNanos);
         if (wiped == null || wiped > until) {
-            return withoutProcess(host, from, until);
+            return untilStarted(host, from, until).toList();
         }
-        return withoutProcess(host, Math.min(from, wiped), wiped).stream()
+        return untilStarted(host, Math.min(from, wiped), wiped)
                 .map(down -> down.untilNanos() > wiped ? down.until(Long.MAX_VALUE) : down)
                 .toList();
+    }
+
+    private Stream<Trouble> untilStarted(String host, long from, long until) {
+        TreeMap<Long, Long> own = starts.getOrDefault(host, new TreeMap<>());
+        return withoutProcess(host, Long.MIN_VALUE, until).stream()
+                .map(down -> down.until(own.getOrDefault(down.untilNanos(), down.untilNanos())))
+                .filter(down -> down.touches(from, until));
+    }
+
+    /** Whether replicas of a machine waited for its start at some time of a stretch. */
+    boolean wasStarting(String host, long from, long until) {
+        // Behind a wipe it is another node that starts.
+        Long wiped = wipes.getOrDefault(host, new TreeSet<>()).floor(until);
+        TreeMap<Long, Long> own = starts.getOrDefault(host, new TreeMap<>());
+        Long anew = wiped == null ? null : own.ceilingKey(wiped);
+        return own.headMap(until).entrySet().stream()
+                .anyMatch(start -> !start.getKey().equals(anew) && start.getValue() > from);
+    }
+
+    /** The node that the load balancer marked down last for a load's clients, by an instant. */
+    Optional<String> lastMarkedDown(String load, long byNanos) {
+        return marks.stream()
+                .filter(mark -> mark.virtualCluster().equals(addressOf(load)))
+                .filter(mark -> !mark.isUp() && mark.atNanos() <= byNanos)
+                .reduce((earlier, later) -> later)
+                .map(Marked::node);
     }
 
     /** The earliest of a kind. */

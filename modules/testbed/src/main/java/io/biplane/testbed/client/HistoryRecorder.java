@@ -99,9 +99,10 @@ final class HistoryRecorder implements OperationRecorder {
 
     @Override
     public void refused(ClientConfig client, long atNanos, Pending pending, String why) {
-        neverSent(client, atNanos, pending, "never sent: the connection was refused");
-        tally(client, pending, why + ", at the login");
-        over(client, atNanos, pending, Samples.Outcome.FAILED, "the connection was refused");
+        String error = why + ", at the login";
+        neverSent(client, atNanos, pending, "never sent: " + error);
+        tally(client, pending, error);
+        over(client, atNanos, pending, Samples.Outcome.FAILED, error);
     }
 
     /**

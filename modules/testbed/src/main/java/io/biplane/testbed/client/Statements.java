@@ -105,7 +105,8 @@ public final class Statements {
         return code.startsWith("40")
                 || code.startsWith("57")
                 || code.startsWith("08")
-                || KvPort.isUnavailable(error);
+                || KvPort.isUnavailable(error)
+                || KvPort.isBeforeGcThreshold(error);
     }
 
     /** Rows as people outside have them: NULL is null. */

@@ -339,9 +339,11 @@ final class AdminVerbs {
 
                         @Override
                         public void refused(String reason) {
+                            // Its holder sees no more of a dead node than that it lags.
+                            String why = to.isRunning() ? reason : to.name() + " does not run";
                             firing.missed(
                                     StepOutcome.Ending.NO_EFFECT,
-                                    name + " of " + reference + " stays where it is: " + reason);
+                                    name + " of " + reference + " stays where it is: " + why);
                             progress.complete();
                         }
 

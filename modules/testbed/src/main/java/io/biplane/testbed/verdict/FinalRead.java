@@ -18,6 +18,15 @@ import java.util.TreeMap;
 record FinalRead(long askedAtNanos, long answeredAtNanos, Optional<List<?>> rows) {
     static final String NAME = "read-final";
 
+    /** Why the first that failed did, behind a colon; nothing if none did. */
+    static String whyNot(List<HistoryEvent> events) {
+        return events.stream()
+                .filter(event -> event.f().equals(NAME) && event.type() == HistoryEvent.Type.FAIL)
+                .findFirst()
+                .map(event -> ": " + event.error())
+                .orElse("");
+    }
+
     /** All of a history, in the order they were asked for. */
     static List<FinalRead> of(List<HistoryEvent> events) {
         List<FinalRead> reads = new ArrayList<>();

@@ -57,7 +57,7 @@ public final class HistoryChecks {
         long unread = reads.stream().filter(read -> read.rows().isEmpty()).count();
         if (unread > 0 || reads.isEmpty()) {
             return Finding.unknown("the final state could not be read"
-                    + (unread < reads.size() ? " in full" : ""));
+                    + (unread < reads.size() ? " in full" : "") + FinalRead.whyNot(events));
         }
         FinalRead first = reads.get(0);
         long readBack = writes.values().stream()
@@ -170,7 +170,7 @@ public final class HistoryChecks {
         boolean isUnread =
                 FinalRead.of(events).stream().anyMatch(read -> read.rows().isEmpty());
         return found.outcome() == Outcome.HELD && isUnread
-                ? Finding.unknown("the final state could not be read")
+                ? Finding.unknown("the final state could not be read" + FinalRead.whyNot(events))
                 : found;
     }
 
@@ -221,7 +221,7 @@ public final class HistoryChecks {
                 .filter(read -> read.rows().isPresent())
                 .reduce((earlier, later) -> later);
         if (found.isEmpty()) {
-            return Finding.unknown("the final state could not be read");
+            return Finding.unknown("the final state could not be read" + FinalRead.whyNot(events));
         }
         FinalRead read = found.get();
         long[] balances = new long[accounts];

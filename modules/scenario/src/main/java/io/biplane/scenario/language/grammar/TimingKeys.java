@@ -73,7 +73,7 @@ public final class TimingKeys {
             Quantities.DURATION,
             "4h",
             "gc.ttlseconds of all zones. Versions of rows go that were overwritten longer ago; a "
-                    + "transaction that is older fails.");
+                    + "transaction that is older fails, also one of the set-up or a final read.");
 
     /**
      * Source of the default: a few seconds are CockroachDB's aim for a whole node

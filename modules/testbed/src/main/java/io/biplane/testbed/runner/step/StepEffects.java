@@ -137,8 +137,11 @@ public final class StepEffects {
                 holders.apply(range.get().cluster(), range.get().id());
         return withoutReplica(reference, node)
                 .or(() -> when(holder.isEmpty(), "nobody has " + what + " of " + reference))
-                .or(() ->
-                        when(holder.equals(node.id()), node.name() + " has " + what + " already"));
+                // Who had it last is known for its holder until another takes it.
+                .or(() -> when(
+                        holder.equals(node.id()),
+                        withoutProcess(node, SimNode::isRunning)
+                                .orElse(node.name() + " has " + what + " already")));
     }
 
     /** The nodes that a decommission means on a machine. */
