@@ -105,6 +105,28 @@ record FaultWindows(List<FaultWindow> steps) {
                         .thenComparingLong(FaultWindow::fromNanos));
     }
 
+    /** Of the actors of a machine that were stuck in a stretch, that which was for longest. */
+    Optional<FaultWindow> stuck(String host, long from, long until) {
+        return naming(host, Subject.ACTOR)
+                .filter(step -> isInForce(step, from, until))
+                .max(Comparator.comparingLong((FaultWindow step) -> nanosWithin(step, from, until))
+                        .thenComparingLong(FaultWindow::fromNanos));
+    }
+
+    private static long nanosWithin(FaultWindow step, long from, long until) {
+        return step.endNanos(until) - Math.max(from, step.fromNanos());
+    }
+
+    /**
+     * Whether a step has cut the other direction alone: these were lost as their connection was.
+     */
+    boolean isAgainstItsStep(Losses.Stretch lost) {
+        return stepOf(lost)
+                .filter(step -> step.action().verb().equals("one_way"))
+                .filter(step -> !step.sides().get(0).contains(lost.from()))
+                .isPresent();
+    }
+
     /** What only lies between clients and a node does nothing to that node. */
     Stream<FaultWindow> naming(String host) {
         return steps.stream()

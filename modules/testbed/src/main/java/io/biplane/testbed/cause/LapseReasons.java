@@ -44,7 +44,7 @@ final class LapseReasons {
         long at = gap.fromNanos();
         Optional<Trouble> hindered = troubles.hindrance(holder, at - BEFORE_EXPIRY_NANOS, at);
         Optional<Losses.Stretch> lost = lostRenewals(gap);
-        List<Trouble> others = othersOut(gap);
+        List<Trouble> others = othersOut(gap, at);
         List<String> voters = troubles.votersBeside(holder, gap.range(), at);
         List<String> out = others.stream().map(Trouble::host).toList();
         boolean isAlone = isMost(voters, out::contains);
@@ -82,9 +82,27 @@ final class LapseReasons {
             return own;
         }
         // None of these is enough by itself.
+        List<Trouble> lately = othersOut(gap, at - DUE_NANOS);
         return hindered.map(found -> hindered(gap, what, found))
                 .or(() -> lost.map(some -> lost(gap, what, some)))
-                .orElseGet(() -> others.isEmpty() ? own : unheard(gap, what, others));
+                .or(() -> stuckJudge(gap, what))
+                .orElseGet(() -> lately.isEmpty() ? own : unheard(gap, what, lately));
+    }
+
+    /** Heartbeats wait for whoever has the lease of the liveness range. */
+    private Optional<List<Cause>> stuckJudge(LeaseGap gap, String what) {
+        long at = gap.fromNanos();
+        String judge = judge(gap);
+        return troubles.stuckActor(judge, at - DUE_NANOS, at)
+                .filter(step -> gap.kind().equals("epoch"))
+                .map(step -> List.of(
+                        because(
+                                what,
+                                new Cause(
+                                        Kind.LEASE,
+                                        step.atNanos(),
+                                        "its heartbeats were not answered by " + judge)),
+                        step));
     }
 
     private List<Cause> hindered(LeaseGap gap, String what, Trouble found) {
@@ -179,8 +197,10 @@ final class LapseReasons {
     /**
      * Nodes that have a say in the lease and whose processes were down, or which or whose disks
      * stood still, when its lease ended, the first to go first.
+     *
+     * @param sinceNanos one that was down or starting after this instant counts, too
      */
-    private List<Trouble> othersOut(LeaseGap gap) {
+    private List<Trouble> othersOut(LeaseGap gap, long sinceNanos) {
         long at = gap.fromNanos();
         List<Trouble> out = new ArrayList<>();
         Set<String> agreeing = new TreeSet<>(troubles.votersBeside(gap.holder(), gap.range(), at));
@@ -190,7 +210,8 @@ final class LapseReasons {
         for (String node : troubles.nodes()) {
             if (agreeing.contains(node)) {
                 troubles.facts()
-                        .down(node, at)
+                        .untilStarted(node, sinceNanos, at)
+                        .max(Comparator.comparingLong(Trouble::fromNanos))
                         .or(() -> troubles.facts()
                                 .condition(node, at, at, Kind.PAUSE)
                                 .filter(pause -> at - pause.fromNanos() >= RENEWAL_NANOS))
@@ -204,9 +225,13 @@ final class LapseReasons {
     }
 
     /** Nothing is wrong with the holder: whoever has to agree to its lease is not there. */
-    private static Cause whyUnheard(LeaseGap gap, List<Trouble> others) {
+    private Cause whyUnheard(LeaseGap gap, List<Trouble> others) {
+        long at = gap.fromNanos();
+        boolean hasStart = others.stream()
+                .anyMatch(out -> troubles.facts().wasStarting(out.host(), out.fromNanos(), at));
         String who = others.stream().map(Trouble::host).collect(Collectors.joining(", "));
-        String down = others.size() == 1 ? " was down" : " were down";
+        String down = (others.size() == 1 ? " was down" : " were down")
+                + (hasStart ? " or starting" : "");
         boolean areDown = others.stream().allMatch(out -> out.kind() == Kind.PROCESS_DOWN);
         return new Cause(
                 Kind.QUORUM,
@@ -237,6 +262,7 @@ final class LapseReasons {
                                 (Losses.Stretch lost) -> troubles.isCutAt(lost, gap.fromNanos()))
                         .thenComparing(
                                 lost -> lost.from().equals(judge) || lost.to().equals(judge))
+                        .thenComparing(lost -> !troubles.isAgainstItsStep(lost))
                         .thenComparing(lost -> lost.from().equals(gap.holder()))
                         .thenComparing(Losses.Stretch::count));
     }

@@ -218,7 +218,19 @@ final class LeaseReasons {
                 holder + " lost the support of its peers" + at + ", and its lease with it";
             default -> holder + "'s lease ran out" + at;
         };
-        return new LapseReasons(troubles, gaps).of(gap, what);
+        return Chains.inTurn(
+                new LapseReasons(troubles, gaps).of(gap, what),
+                endedOverClock(gap).map(end -> troubles.withStep(holder, end)).orElse(List.of()));
+    }
+
+    /** By a clock that jumps ahead a lease is over a moment before its holder's process is. */
+    private Optional<Trouble> endedOverClock(LeaseGap gap) {
+        RunFacts facts = troubles.facts();
+        long until = Math.min(gap.untilNanos(), gap.fromNanos() + LapseReasons.RENEWAL_NANOS);
+        return facts.withoutProcess(gap.holder(), gap.fromNanos(), until).stream()
+                .filter(down -> facts.endedOver(down.host(), down.fromNanos())
+                        .equals(Optional.of(Kind.CLOCK)))
+                .findFirst();
     }
 
     /** Nobody serves until the target hears of its lease, or that has run out. */

@@ -105,11 +105,12 @@ public final class Reasons {
                 && !gap.get().isLapse()
                 && most.part() != Part.CONNECT
                 && gap.get().holder().equals(machine(most))) {
-            chain.add(new Cause(
-                    Kind.NETWORK,
-                    most.fromNanos(),
-                    MachineReasons.waited(Kind.NETWORK) + machine(most)));
-            chain.addAll(leases.end(gap.get()));
+            String unanswered = MachineReasons.waited(Kind.NETWORK) + machine(most);
+            chain.addAll(Chains.inTurn(
+                    most.part() == Part.PROPOSE || most.part() == Part.QUORUM
+                            ? ofStep(most)
+                            : one(most, Kind.NETWORK, unanswered),
+                    leases.end(gap.get())));
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
             chain.addAll(ofStep(sinceGatewayEnded(whole, most)));
@@ -259,7 +260,9 @@ public final class Reasons {
             case LATCH -> latch(step);
             case REFUSED -> refused(step);
             case LEASE -> onItsWay(step);
-            case QUEUE, THINK, MORE -> one(step, Kind.BACKLOG, "its client was busy");
+            case THINK ->
+                one(step, Kind.BACKLOG, "its client thought between statements ('think')");
+            case QUEUE, MORE -> one(step, Kind.BACKLOG, "its client was busy");
         };
     }
 

@@ -306,7 +306,8 @@ public final class RunFacts {
                 .toList();
     }
 
-    private Stream<Trouble> untilStarted(String host, long from, long until) {
+    /** As {@link #withoutProcess}, and while the next process starts. */
+    Stream<Trouble> untilStarted(String host, long from, long until) {
         TreeMap<Long, Long> own = starts.getOrDefault(host, new TreeMap<>());
         return withoutProcess(host, Long.MIN_VALUE, until).stream()
                 .map(down -> down.until(own.getOrDefault(down.untilNanos(), down.untilNanos())))
