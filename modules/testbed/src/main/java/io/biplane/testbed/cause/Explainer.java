@@ -144,10 +144,14 @@ public final class Explainer {
     private List<Cause> beforeAll(OperationPath witness, Silences.Silence silence) {
         List<Cause> chain = reasons.within(witness, silence.fromNanos(), silence.untilNanos());
         if (chain.isEmpty() && !witness.error().isEmpty()) {
-            return List.of(new Cause(
+            Cause refused = new Cause(
                     Cause.Kind.REFUSAL,
                     witness.operation().doneAtNanos(),
-                    "operations were refused: " + witness.error()));
+                    "operations were refused: " + witness.error());
+            return Chains.inTurn(
+                    List.of(refused),
+                    reasons.refusing(witness.operation().load(), silence.fromNanos()).stream()
+                            .toList());
         }
         boolean isBacklog = chain.size() > 1 && chain.get(0).kind() == Cause.Kind.BACKLOG;
         return isBacklog ? chain.subList(1, chain.size()) : chain;

@@ -83,6 +83,18 @@ record FaultWindows(List<FaultWindow> steps) {
                 .map(FaultWindows::cause);
     }
 
+    /** The last statement in a virtual cluster that began within a stretch. */
+    Optional<Cause> lastStatement(String virtualCluster, long from, long until) {
+        Pattern own = Pattern.compile(" in " + Pattern.quote(virtualCluster) + "(?![\\w.-])");
+        return steps.stream()
+                .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
+                        && own.matcher(step.label()).find()
+                        && from <= step.fromNanos()
+                        && step.fromNanos() <= until)
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .map(FaultWindows::cause);
+    }
+
     Stream<FaultWindow> between(String one, String other) {
         return steps.stream()
                 .filter(step -> WAYS.contains(step.action().subject()))

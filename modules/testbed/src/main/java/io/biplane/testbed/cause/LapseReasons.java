@@ -52,8 +52,11 @@ final class LapseReasons {
         boolean isCut =
                 !isAlone && isMost(voters, node -> out.contains(node) || cutOff.contains(node))
                         || gap.kind().equals("epoch") && cutOff.contains(judge(gap));
+        boolean isLosing =
+                lost.filter(some -> troubles.isFeltAt(some, at - RENEWAL_NANOS)).isPresent();
         boolean isLong = hindered.filter(
                         found -> found.nanosWithin(at - BEFORE_EXPIRY_NANOS, at) >= RENEWAL_NANOS)
+                .filter(found -> !isLosing || found.touches(at - RENEWAL_NANOS, at))
                 .isPresent();
         if (hindered.filter(found -> isGrave(found, at)).isPresent()
                 || isLong && !isCut && !isAlone) {
@@ -63,8 +66,6 @@ final class LapseReasons {
         if (late.isPresent() && !troubles.hasFault(at - BEFORE_EXPIRY_NANOS, at)) {
             return List.of(because(what, late.get()));
         }
-        boolean isLosing =
-                lost.filter(some -> troubles.isFeltAt(some, at - RENEWAL_NANOS)).isPresent();
         if (isCut || isLosing && !isAlone) {
             return lost(gap, what, lost.get());
         }

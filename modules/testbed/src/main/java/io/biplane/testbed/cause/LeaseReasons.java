@@ -4,6 +4,7 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
+import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -47,6 +48,20 @@ final class LeaseReasons {
                                 : " to the end")));
         chain.addAll(end(gap));
         return chain;
+    }
+
+    /** What has been sent to a holder may wait for it long after another has taken over. */
+    Optional<Cause> stranded(OperationPath.Step wait, LeaseGap gap) {
+        boolean isStranded = wait.part() == OperationPath.Part.ASK
+                && gap.next().filter(next -> !next.equals(gap.holder())).isPresent()
+                && wait.untilNanos() - gap.untilNanos() >= Reasons.TOLD_NANOS_MIN;
+        return isStranded
+                ? Optional.of(new Cause(
+                        Kind.NETWORK,
+                        gap.untilNanos(),
+                        "what had been sent to " + gap.holder() + " went on waiting for it, until "
+                                + Troubles.seconds(wait.untilNanos())))
+                : Optional.empty();
     }
 
     /** What ended the lease before a gap, and what the gap. */

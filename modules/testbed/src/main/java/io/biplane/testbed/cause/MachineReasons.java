@@ -43,7 +43,10 @@ final class MachineReasons {
         String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
-        Optional<Trouble> grave = troubles.graveCondition(host, step, preferred);
+        Optional<Trouble> grave = troubles.graveCondition(host, step, Kind.PAUSE)
+                // Processors that are slow as well, as under heap pressure, are not why they stand.
+                .filter(found -> preferred == Kind.PROCESSOR && found.kind() == Kind.PAUSE)
+                .or(() -> troubles.graveCondition(host, step, preferred));
         Optional<Losses.Stretch> own = troubles.loss(asking, host, from, until)
                 // It may have been sent before the stretch that is asked about.
                 .or(() -> troubles.lastLoss(asking, host, from)
@@ -79,6 +82,18 @@ final class MachineReasons {
                         .map(List::of))
                 .ifPresent(chain::addAll);
         return chain;
+    }
+
+    /** The end of the process behind which a machine was starting for a second of a wait. */
+    List<Cause> starting(Step step) {
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        return troubles.facts()
+                .untilStarted(machine(step), from, until)
+                .filter(down -> down.nanosWithin(from, until) >= Reasons.TOLD_NANOS_MIN)
+                .findFirst()
+                .map(down -> troubles.withStep("it was starting, as it", down))
+                .orElse(List.of());
     }
 
     /** An answer has left, and what is wrong with the node that has asked keeps it waiting. */
@@ -191,6 +206,10 @@ final class MachineReasons {
                 chain,
                 troubles.loss(step.host(), others, step.fromNanos(), step.untilNanos())
                         .map(lost -> lostBetween(lost, step.host()))
+                        // What the leaseholder sends them goes through its own actors.
+                        .or(() -> troubles.stuckActor(
+                                        step.host(), step.fromNanos(), step.untilNanos())
+                                .map(List::of))
                         .orElseGet(() -> others.stream()
                                 .flatMap(node -> troubles.condition(node, step, Kind.DISK).stream())
                                 .flatMap(found -> troubles.withStep(found.host(), found).stream())

@@ -111,6 +111,7 @@ public final class Reasons {
                             ? ofStep(most)
                             : one(most, Kind.NETWORK, unanswered),
                     leases.end(gap.get())));
+            leases.stranded(most, gap.get()).ifPresent(chain::add);
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
             chain.addAll(ofStep(sinceGatewayEnded(whole, most)));
@@ -279,6 +280,13 @@ public final class Reasons {
         return chain;
     }
 
+    /** The statement of the timeline with which a load's clients began to be refused. */
+    Optional<Cause> refusing(String load, long sinceNanos) {
+        return new FaultWindows(troubles.steps())
+                .lastStatement(
+                        troubles.facts().addressOf(load), sinceNanos - TOLD_NANOS_MIN, sinceNanos);
+    }
+
     /** Clients go where the load balancer sends them, which trusts its health checks alone. */
     private List<Cause> connect(Step step) {
         String load = step.host().substring(step.host().indexOf('-') + 1);
@@ -306,7 +314,7 @@ public final class Reasons {
                         chain.addAll(leases.of(gap));
                     });
         }
-        return chain;
+        return chain.size() == 1 ? Chains.inTurn(chain, machines.starting(step)) : chain;
     }
 
     /** Whoever was down last left the load balancer without a node. */

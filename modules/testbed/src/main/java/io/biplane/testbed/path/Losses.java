@@ -41,6 +41,9 @@ public final class Losses {
 
         /** What became of them, behind their name: {@code were lost}. */
         public String fate() {
+            if (rule.startsWith("hold(")) {
+                return "were held back";
+            }
             return isOfSlowDial() ? "found no connection, as dials timed out," : "were lost";
         }
     }
