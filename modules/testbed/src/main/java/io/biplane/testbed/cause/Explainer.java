@@ -150,8 +150,7 @@ public final class Explainer {
                     "operations were refused: " + witness.error());
             return Chains.inTurn(
                     List.of(refused),
-                    reasons.refusing(witness.operation().load(), silence.fromNanos()).stream()
-                            .toList());
+                    reasons.refusing(witness.operation().load(), silence.fromNanos()));
         }
         boolean isBacklog = chain.size() > 1 && chain.get(0).kind() == Cause.Kind.BACKLOG;
         return isBacklog ? chain.subList(1, chain.size()) : chain;

@@ -83,16 +83,17 @@ record FaultWindows(List<FaultWindow> steps) {
                 .map(FaultWindows::cause);
     }
 
-    /** The last statement in a virtual cluster that began within a stretch. */
-    Optional<Cause> lastStatement(String virtualCluster, long from, long until) {
-        Pattern own = Pattern.compile(" in " + Pattern.quote(virtualCluster) + "(?![\\w.-])");
+    /** The statements in a virtual cluster that began within a stretch, and do more than read. */
+    List<Cause> changes(String virtualCluster, long from, long until) {
+        Pattern own = Pattern.compile(
+                " in " + Pattern.quote(virtualCluster) + ": (?!(?i)SELECT|SHOW|EXPLAIN)");
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
                         && own.matcher(step.label()).find()
                         && from <= step.fromNanos()
                         && step.fromNanos() <= until)
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
-                .map(FaultWindows::cause);
+                .map(FaultWindows::cause)
+                .toList();
     }
 
     Stream<FaultWindow> between(String one, String other) {
@@ -117,12 +118,31 @@ record FaultWindows(List<FaultWindow> steps) {
                         .thenComparingLong(FaultWindow::fromNanos));
     }
 
-    /** Of the actors of a machine that were stuck in a stretch, that which was for longest. */
-    Optional<FaultWindow> stuck(String host, long from, long until) {
-        return naming(host, Subject.ACTOR)
-                .filter(step -> isInForce(step, from, until))
-                .max(Comparator.comparingLong((FaultWindow step) -> nanosWithin(step, from, until))
+    /**
+     * Of some actors that were stuck in a wait, that which was for longest; of several that were
+     * for nearly all of it, one that went on before the wait did.
+     */
+    static Optional<FaultWindow> longest(Stream<FaultWindow> stalls, long from, long until) {
+        long nearlyAll = (until - from) / 10 * 9;
+        return stalls.filter(step -> isInForce(step, from, until))
+                .max(Comparator.comparingLong((FaultWindow step) ->
+                                Math.min(nearlyAll, nanosWithin(step, from, until)))
+                        .thenComparing(step -> step.endNanos(Long.MAX_VALUE) <= until)
                         .thenComparingLong(FaultWindow::fromNanos));
+    }
+
+    /**
+     * The step that kept an actor stuck which a machine's replica of a range may need.
+     *
+     * @param nanosMin for so long of the stretch at least
+     */
+    Optional<Cause> stuck(String host, String range, long from, long until, long nanosMin) {
+        Stream<FaultWindow> stalls = naming(host, Subject.ACTOR)
+                .filter(step -> !step.label().contains("virtual-clusters"))
+                .filter(step -> !step.label().contains("replica(")
+                        || step.label().contains("replica(" + range + ")"))
+                .filter(step -> nanosWithin(step, from, until) >= nanosMin);
+        return longest(stalls, from, until).map(FaultWindows::cause);
     }
 
     private static long nanosWithin(FaultWindow step, long from, long until) {

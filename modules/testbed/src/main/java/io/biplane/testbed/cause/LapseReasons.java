@@ -83,18 +83,47 @@ final class LapseReasons {
             return own;
         }
         // None of these is enough by itself.
-        List<Trouble> lately = othersOut(gap, at - DUE_NANOS);
         return hindered.map(found -> hindered(gap, what, found))
                 .or(() -> lost.map(some -> lost(gap, what, some)))
                 .or(() -> stuckJudge(gap, what))
-                .orElseGet(() -> lately.isEmpty() ? own : unheard(gap, what, lately));
+                .or(() -> Optional.of(missed(gap, others))
+                        .filter(missed -> !missed.isEmpty())
+                        .map(missed -> unheard(gap, what, missed)))
+                .orElse(own);
+    }
+
+    /**
+     * Those who were away or stuck when a renewal was due, if they are enough to fail it; else
+     * those of {@code others} who had not even begun to start.
+     */
+    private List<Trouble> missed(LeaseGap gap, List<Trouble> others) {
+        long at = gap.fromNanos();
+        String range = gap.kind().equals("epoch") ? records(gap) : gap.range();
+        List<Trouble> lately = new ArrayList<>(othersOut(gap, at - DUE_NANOS));
+        for (String node : troubles.votersBeside(gap.holder(), range, at)) {
+            troubles.timeline()
+                    .stuck(node, range, at - DUE_NANOS, at, RENEWAL_NANOS)
+                    .filter(step -> lately.stream().noneMatch(out -> out.host().equals(node)))
+                    .map(step -> new Trouble(Kind.LEASE, node, "was stuck", step.atNanos(), at))
+                    .ifPresent(lately::add);
+        }
+        List<String> out = lately.stream().map(Trouble::host).toList();
+        return isMost(troubles.votersBeside(gap.holder(), gap.range(), at), out::contains)
+                        || stopsHeartbeats(gap, out)
+                ? lately.stream()
+                        .sorted(Comparator.comparingLong(Trouble::fromNanos))
+                        .toList()
+                : others.stream()
+                        .filter(one -> !troubles.facts().wasStarting(one.host(), at - 1, at))
+                        .toList();
     }
 
     /** Heartbeats wait for whoever has the lease of the liveness range. */
     private Optional<List<Cause>> stuckJudge(LeaseGap gap, String what) {
         long at = gap.fromNanos();
         String judge = judge(gap);
-        return troubles.stuckActor(judge, at - DUE_NANOS, at)
+        return troubles.timeline()
+                .stuck(judge, records(gap), at - DUE_NANOS, at, RENEWAL_NANOS)
                 .filter(step -> gap.kind().equals("epoch"))
                 .map(step -> List.of(
                         because(
@@ -203,6 +232,7 @@ final class LapseReasons {
      */
     private List<Trouble> othersOut(LeaseGap gap, long sinceNanos) {
         long at = gap.fromNanos();
+        long placedNanos = troubles.voters().sinceNanos(gap.range(), at);
         List<Trouble> out = new ArrayList<>();
         Set<String> agreeing = new TreeSet<>(troubles.votersBeside(gap.holder(), gap.range(), at));
         if (gap.kind().equals("epoch")) {
@@ -210,8 +240,7 @@ final class LapseReasons {
         }
         for (String node : troubles.nodes()) {
             if (agreeing.contains(node)) {
-                troubles.facts()
-                        .untilStarted(node, sinceNanos, at)
+                troubles.facts().withoutReplica(node, placedNanos, sinceNanos, at).stream()
                         .max(Comparator.comparingLong(Trouble::fromNanos))
                         .or(() -> troubles.facts()
                                 .condition(node, at, at, Kind.PAUSE)
@@ -263,7 +292,7 @@ final class LapseReasons {
                                 (Losses.Stretch lost) -> troubles.isCutAt(lost, gap.fromNanos()))
                         .thenComparing(
                                 lost -> lost.from().equals(judge) || lost.to().equals(judge))
-                        .thenComparing(lost -> !troubles.isAgainstItsStep(lost))
+                        .thenComparing(lost -> !troubles.timeline().isAgainstItsStep(lost))
                         .thenComparing(lost -> lost.from().equals(gap.holder()))
                         .thenComparing(Losses.Stretch::count));
     }

@@ -128,7 +128,7 @@ final class MachineReasons {
     private Optional<Cause> keepingDown(Trouble lost, Step step) {
         String own = ".*virtual-clusters(/" + Pattern.quote(lost.virtualCluster()) + "(/.*)?)?";
         return FaultWindows.gravest(
-                        new FaultWindows(troubles.steps())
+                        troubles.timeline()
                                 .naming(lost.host(), FaultWindow.Subject.ACTOR)
                                 .filter(stall -> stall.label().matches(own)),
                         Math.max(lost.fromNanos(), step.fromNanos()),
@@ -207,8 +207,13 @@ final class MachineReasons {
                 troubles.loss(step.host(), others, step.fromNanos(), step.untilNanos())
                         .map(lost -> lostBetween(lost, step.host()))
                         // What the leaseholder sends them goes through its own actors.
-                        .or(() -> troubles.stuckActor(
-                                        step.host(), step.fromNanos(), step.untilNanos())
+                        .or(() -> troubles.timeline()
+                                .stuck(
+                                        step.host(),
+                                        step.about(),
+                                        step.fromNanos(),
+                                        step.untilNanos(),
+                                        step.nanos() / 2)
                                 .map(List::of))
                         .orElseGet(() -> others.stream()
                                 .flatMap(node -> troubles.condition(node, step, Kind.DISK).stream())

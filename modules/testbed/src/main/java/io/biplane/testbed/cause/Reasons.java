@@ -280,11 +280,10 @@ public final class Reasons {
         return chain;
     }
 
-    /** The statement of the timeline with which a load's clients began to be refused. */
-    Optional<Cause> refusing(String load, long sinceNanos) {
-        return new FaultWindows(troubles.steps())
-                .lastStatement(
-                        troubles.facts().addressOf(load), sinceNanos - TOLD_NANOS_MIN, sinceNanos);
+    /** The statements of the timeline with which a load's clients began to be refused. */
+    List<Cause> refusing(String load, long sinceNanos) {
+        return troubles.timeline()
+                .changes(troubles.facts().addressOf(load), sinceNanos - TOLD_NANOS_MIN, sinceNanos);
     }
 
     /** Clients go where the load balancer sends them, which trusts its health checks alone. */

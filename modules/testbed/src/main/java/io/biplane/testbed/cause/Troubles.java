@@ -60,7 +60,7 @@ public record Troubles(
         this(facts, losses, steps, lanes, voters, Optional.empty());
     }
 
-    private FaultWindows timeline() {
+    FaultWindows timeline() {
         return new FaultWindows(steps);
     }
 
@@ -445,8 +445,9 @@ public record Troubles(
 
     /** A delay between two machines, or a stuck actor, that is enough to explain a wait. */
     Optional<Cause> holdingUp(String asking, String host, OperationPath.Step wait) {
-        Stream<FaultWindow> stuck =
-                timeline().stuck(host, wait.fromNanos(), wait.untilNanos()).stream();
+        Stream<FaultWindow> stuck = FaultWindows.longest(
+                timeline().naming(host, Subject.ACTOR), wait.fromNanos(), wait.untilNanos())
+                .stream();
         Stream<FaultWindow> slow = timeline()
                 .between(asking, host)
                 .filter(step -> step.action().delayNanos() < Action.STOPS);
@@ -473,15 +474,6 @@ public record Troubles(
                         from,
                         until))
                 .map(FaultWindows::cause);
-    }
-
-    /** The step that kept an actor of a machine stuck for longest within a stretch. */
-    Optional<Cause> stuckActor(String host, long from, long until) {
-        return timeline().stuck(host, from, until).map(FaultWindows::cause);
-    }
-
-    boolean isAgainstItsStep(Losses.Stretch lost) {
-        return timeline().isAgainstItsStep(lost);
     }
 
     /** When the last step began that set a machine's clock wrong, if one was in force. */
