@@ -272,7 +272,9 @@ public record Troubles(
     }
 
     private Comparator<Losses.Stretch> gravestLast() {
-        return Comparator.comparing(this::isCut).thenComparingLong(Losses.Stretch::count);
+        return Comparator.comparing(this::isCut)
+                .thenComparing(lost -> !timeline().isAgainstItsStep(lost))
+                .thenComparingLong(Losses.Stretch::count);
     }
 
     /** Whether a fault of the timeline was in force at some time of a stretch. */
