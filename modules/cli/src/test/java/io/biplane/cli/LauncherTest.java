@@ -85,6 +85,11 @@ class LauncherTest {
     }
 
     @Test
+    void when_codeThrowsOften_then_itKeepsItsStackTraces() throws Exception {
+        assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-XX:-OmitStackTraceInFastThrow");
+    }
+
+    @Test
     void when_aCommandMakesManyRuns_then_lessIsInlined() throws Exception {
         assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-XX:FreqInlineSize=100");
         assertThat(launch(Map.of(), "check", "x.jsonl")).doesNotContain("-XX:FreqInlineSize=100");

@@ -32,7 +32,7 @@ final class SeedProcess implements AutoCloseable {
                 .filter(flag -> flag.startsWith("--add-")
                         || flag.startsWith("-Dchronicle")
                         || flag.startsWith("-Dfile.encoding")
-                        || flag.matches("-XX:.*(Tiered|Inline|HugePages).*"))
+                        || flag.matches("-XX:.*(Tiered|Inline|HugePages|StackTrace).*"))
                 .forEach(command::add);
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"));
         command.addAll(flags);
