@@ -120,7 +120,7 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /**
      * Of some actors that were stuck in a wait, that which was for longest; of several that were
-     * for nearly all of it, one that went on before the wait did.
+     * for nearly all of it, one that was over when the wait ended, and of those the last.
      */
     static Optional<FaultWindow> longest(Stream<FaultWindow> stalls, long from, long until) {
         long nearlyAll = (until - from) / 10 * 9;

@@ -86,10 +86,10 @@ final class LapseReasons {
         return hindered.map(found -> hindered(gap, what, found))
                 .or(() -> lost.map(some -> lost(gap, what, some)))
                 .or(() -> stuckJudge(gap, what))
-                .or(() -> Optional.of(missed(gap, others))
-                        .filter(missed -> !missed.isEmpty())
-                        .map(missed -> unheard(gap, what, missed)))
-                .orElse(own);
+                .orElseGet(() -> {
+                    List<Trouble> missed = missed(gap, others);
+                    return missed.isEmpty() ? own : unheard(gap, what, missed);
+                });
     }
 
     /**

@@ -43,10 +43,7 @@ final class MachineReasons {
         String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
-        Optional<Trouble> grave = troubles.graveCondition(host, step, Kind.PAUSE)
-                // Processors that are slow as well, as under heap pressure, are not why they stand.
-                .filter(found -> preferred == Kind.PROCESSOR && found.kind() == Kind.PAUSE)
-                .or(() -> troubles.graveCondition(host, step, preferred));
+        Optional<Trouble> grave = grave(host, step, preferred);
         Optional<Losses.Stretch> own = troubles.loss(asking, host, from, until)
                 // It may have been sent before the stretch that is asked about.
                 .or(() -> troubles.lastLoss(asking, host, from)
@@ -82,6 +79,17 @@ final class MachineReasons {
                         .map(List::of))
                 .ifPresent(chain::addAll);
         return chain;
+    }
+
+    /** Processors that are slow as well, as under heap pressure, are not why they stand. */
+    private Optional<Trouble> grave(String host, Step step, Kind preferred) {
+        Optional<Trouble> grave = troubles.graveCondition(host, step, preferred);
+        if (preferred != Kind.PROCESSOR) {
+            return grave;
+        }
+        return troubles.graveCondition(host, step, Kind.PAUSE)
+                .filter(found -> found.kind() == Kind.PAUSE)
+                .or(() -> grave);
     }
 
     /** The end of the process behind which a machine was starting for a second of a wait. */

@@ -101,7 +101,6 @@ final class HistoryRecorder implements OperationRecorder {
     public void refused(ClientConfig client, long atNanos, Pending pending, String why) {
         String error = why + ", at the login";
         neverSent(client, atNanos, pending, "never sent: " + error);
-        tally(client, pending, error);
         over(client, atNanos, pending, Samples.Outcome.FAILED, error);
     }
 
@@ -116,12 +115,8 @@ final class HistoryRecorder implements OperationRecorder {
         } else {
             neverSent(client, atNanos, pending, waited(pending, atNanos) + why + ", never sent");
         }
-        tally(client, pending, "no answer " + why + (pending.wasSent() ? "" : ", never sent"));
-        over(client, atNanos, pending, Samples.Outcome.UNANSWERED, "");
-    }
-
-    private void tally(ClientConfig client, Pending pending, String error) {
-        loads.get(client.load().name()).errors().add(error, pending.dueAtNanos());
+        String error = "no answer " + why + (pending.wasSent() ? "" : ", never sent");
+        over(client, atNanos, pending, Samples.Outcome.UNANSWERED, error);
     }
 
     /** An operation that is over for its client and not for the history. */
@@ -164,10 +159,15 @@ final class HistoryRecorder implements OperationRecorder {
             Samples.Outcome outcome,
             String error) {
         sample(client, atNanos, pending, outcome);
+        if (outcome != Samples.Outcome.OK) {
+            loads.get(client.load().name()).errors().add(error, pending.dueAtNanos());
+        }
+        // Who has no answer was told nothing.
+        String told = outcome == Samples.Outcome.UNANSWERED ? "" : error;
         OperationListener.Entry entry = pending.wasSent()
                 ? new OperationListener.Entry(
-                        invokedLines.get(client.name()), history.events().size(), error)
-                : new OperationListener.Entry(0, 0, error);
+                        invokedLines.get(client.name()), history.events().size(), told)
+                : new OperationListener.Entry(0, 0, told);
         listener.ended(client, pending, atNanos, outcome, entry);
     }
 
@@ -203,9 +203,6 @@ final class HistoryRecorder implements OperationRecorder {
             processByClient.put(client.name(), history.newProcess());
         }
         if (given == null) {
-            if (type != Type.OK) {
-                tally(client, pending, ending.error());
-            }
             over(client, atNanos, pending, ending.outcome(), ending.error());
         }
     }

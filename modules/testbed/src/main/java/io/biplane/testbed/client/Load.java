@@ -33,7 +33,7 @@ public final class Load {
     }
 
     /** What its clients were told so far where an operation did not end well. */
-    public ErrorTally errors() {
+    ErrorTally errors() {
         return errors;
     }
 
