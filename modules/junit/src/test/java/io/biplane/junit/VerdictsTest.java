@@ -127,6 +127,15 @@ class VerdictsTest {
         @Swarm
         void never_in_a_swarm() {}
 
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "timeline=[{ at: 1s, pause: all_nodes }]",
+                    "expect={ overall: { kv.errors: 0 } }"
+                })
+        void with_errors() {}
+
         @BiplaneTest(seeds = 4)
         @Scenario(FILE)
         void now_and_then() {}
@@ -483,6 +492,7 @@ class VerdictsTest {
             first_variant_skipped | nodes=3: with three
             true_where_skipped    | vacuous: with none of 2 seeds it was hard
             never_in_a_swarm      | vacuous: with none of 1 seeds snapshot_sent happened
+            with_errors           | Errors of clients
             nothing_to_judge      | vacuous: with none of 1 seeds there was something to judge 'kv.span.p99
             behind_the_horizon    | no client would meet 'kill': they have stopped at the scenario's horizon of 3s
             never_fired           | vacuous: with none of 1 seeds step late fired

@@ -282,6 +282,19 @@ class RouterCoreTest {
         assertThat(router.finished(1)).isEqualTo(failed);
     }
 
+    /** The commit record is looked for first: had the write taken effect, it would have said so. */
+    @Test
+    void when_the_process_died_and_the_next_leaseholder_finds_the_reads_too_old_then_it_failed() {
+        router.learn(TABLE);
+        router.send(1, PUT);
+        router.onlyRoute();
+        router.peerLost(1);
+        Timestamp readAt = Timestamp.ZERO.next();
+        BatchReply tooOld = new BatchReply.BeforeGcThreshold(readAt, readAt.next());
+        router.answer(router.onlyRoute(), tooOld);
+        assertThat(router.finished(1)).isEqualTo(tooOld);
+    }
+
     /**
      * The write may have taken effect where it was sent first. Seen to fail: who refused the lookup
      * was taken at its word.
