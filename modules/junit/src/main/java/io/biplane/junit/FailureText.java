@@ -114,7 +114,10 @@ final class FailureText {
                     text.append(first == 0 ? "" : "\n  … " + first + " lines are in the report");
                     story.subList(first, story.size())
                             .forEach(line -> text.append("\n").append(line));
-                    List<ErrorTotal> errors = variant.errorsBesideBounds();
+                    // An assertion of the test may be about any of them.
+                    List<ErrorTotal> errors = failed.cause().isPresent()
+                            ? variant.traffic().errors()
+                            : variant.errorsBesideBounds();
                     text.append(errors.isEmpty() ? "" : "\n\nErrors of clients");
                     errors.forEach(error -> text.append("\n  ").append(error.line()));
                 }));

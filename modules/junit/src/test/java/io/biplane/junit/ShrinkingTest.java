@@ -82,6 +82,51 @@ class ShrinkingTest {
         assertThat(failure("biplane.seed", "1")).contains("slow_disk", "pause", "isolate n1");
     }
 
+    static class KilledFirst {
+        @BiplaneTest(seeds = 1)
+        void test(Load load, Chaos chaos, SimClock clock) {
+            Fault killed = chaos.kill("n1");
+            killed.heal();
+            clock.await(killed::isOver).within("20s");
+            Duration before = clock.now();
+            chaos.inject("pause: [n1, n2]");
+            clock.run("2s");
+            assertThat(load.since(before).acknowledged()).isGreaterThan(20);
+        }
+    }
+
+    /**
+     * With the kill left out, its heal is too; the pause was then refused as one of a dead node.
+     */
+    @Test
+    @Tag("slow")
+    void a_healed_kill_goes_though_a_later_step_names_its_node() {
+        assertThat(Launched.run(KilledFirst.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("1 of 2 steps", "Errors of clients")
+                .doesNotContain("kill n1");
+    }
+
+    static class NothingToSpare {
+        @BiplaneTest(seeds = 1)
+        void test(Load load, Chaos chaos, SimClock clock) {
+            Duration before = clock.now();
+            chaos.inject("pause: all_nodes");
+            clock.run("500ms");
+            assertThat(load.since(before).acknowledged()).isGreaterThan(5);
+        }
+    }
+
+    @Test
+    void a_run_of_which_nothing_can_go_is_not_told_as_a_smaller_one() {
+        assertThat(Launched.run(NothingToSpare.class, folder).messages())
+                .singleElement()
+                .asString()
+                .contains("nothing of it can be left out")
+                .doesNotContain("biplane.only", "smallest");
+    }
+
     /** Its one seed uses up its budget. */
     static class Hurried {
         @BiplaneTest(seeds = 1, budget = "1ms")

@@ -35,6 +35,7 @@ public final class Shrinker {
     private final Pairings pairings;
     private final BooleanSupplier isOver;
     private final Set<String> tried = new LinkedHashSet<>();
+    private final Course whole;
     private Smallest best;
 
     /** Runs parts of a test's run. */
@@ -82,6 +83,7 @@ public final class Shrinker {
             this.removable.remove(Removable.OPERATIONS);
         }
         this.isOver = isOver;
+        this.whole = whole;
         this.best = new Smallest(Part.WHOLE, whole);
     }
 
@@ -90,11 +92,13 @@ public final class Shrinker {
      *
      * @param known a part that failed once; the whole when there is none. It is enough when it
      *     still fails.
+     * @return the whole if nothing of it can go
      */
     public Part shrink(Part known) {
-        if (!known.isWhole() && firstOf(List.of(known)).isPresent()) {
+        if (!known.isWhole() && firstOf(List.of(known)).isPresent() && isSmaller()) {
             return best.part();
         }
+        best = new Smallest(Part.WHOLE, whole);
         // Each step at the node that it met: else a draw less is another node for all behind it.
         List<Step> steps = best.course().steps();
         // Of a step with several nodes the one that was drawn may be another.
@@ -109,8 +113,22 @@ public final class Shrinker {
             removable.remove(Removable.OPERATIONS);
             cutWhileItFails();
         }
+        if (!isSmaller()) {
+            return Part.WHOLE;
+        }
         firstOf(List.of(best.part().even()));
         return best.part();
+    }
+
+    /** To name each step and its node leaves nothing out. */
+    private boolean isSmaller() {
+        return best.part().untilNanos().isPresent()
+                || !best.part().operations().isEmpty()
+                || !undrawn(best.course()).equals(undrawn(whole));
+    }
+
+    private static List<Step> undrawn(Course course) {
+        return course.steps().stream().map(Step::drawn).toList();
     }
 
     /**

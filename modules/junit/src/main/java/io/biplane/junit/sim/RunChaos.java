@@ -40,7 +40,7 @@ final class RunChaos implements Chaos {
             return leftOut(test);
         }
         if (typed.isEmpty()) {
-            read(test, id, step);
+            RunningTest.read(() -> test.steps().leaveOut(id, test.nowNanos(), step));
             return leftOut(test);
         }
         TimelineStep read = read(test, id, typed.get());

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads single steps of a timeline as a person types them while a scenario runs, by the language's
@@ -44,6 +45,9 @@ public final class StepReader {
     private final Scenario run;
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
+
+    /** Those of them that do not take place. */
+    private final List<TimelineStep> leftOut = new ArrayList<>();
 
     /** By what was typed: a condition asks again and again, and to read is to bind a scenario. */
     private final Map<String, List<Target>> targets = new TreeMap<>();
@@ -112,6 +116,18 @@ public final class StepReader {
         return append(id, atNanos, bare(typed));
     }
 
+    /**
+     * Takes note of a step that does not take place. Later ones may name it, and are not refused
+     * for what it would have done to a node.
+     *
+     * @throws InvalidScenario with what is wrong with it
+     */
+    public TimelineStep leaveOut(String id, long atNanos, String typed) throws InvalidScenario {
+        TimelineStep step = read(id, atNanos, typed);
+        leftOut.add(step);
+        return step;
+    }
+
     /** The name of the step that a typed one heals; empty if it is no heal of one step. */
     public static Optional<String> healedBy(String typed) {
         Matcher heal = HEAL.matcher(bare(typed));
@@ -175,7 +191,7 @@ public final class StepReader {
                 new ScenarioBinder.Identity(
                         run.name(), run.seed(), Variant.ONLY, List.of(Variant.ONLY)),
                 context,
-                run.timeline());
+                Stream.concat(run.timeline().stream(), leftOut.stream()).toList());
         Optional<Scenario> read = TreeReader.read(source, text, problems)
                 .map(OldWords::replaceIn)
                 .map(binder::expand)
