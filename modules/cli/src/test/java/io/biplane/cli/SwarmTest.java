@@ -948,4 +948,19 @@ class SwarmTest {
                 .isEqualTo(3);
         assertThat(beside.out()).contains("step across fired with no seed", "leaves it out");
     }
+
+    @Test
+    @Tag("slow")
+    void what_is_broken_beside_the_worst_is_told_under_it() throws Exception {
+        scenario("1ms, kv.write.max: < 1us");
+        Session one = session("a");
+        assertThat(run(one, "--seeds", "1..1", "--jobs", "1")).isEqualTo(1);
+
+        assertThat(one.out())
+                .containsSubsequence("kv.unavailable < 1ms", "also broken, in 1: kv.write.max");
+        Map<String, String> files = files("a");
+        assertThat(files.get("summary.html")).contains("also broken, in 1: kv.write.max");
+        assertThat(files.get("summary.json")).containsPattern("\"kv.write.max < 1us\" ?: 1");
+        assertThat(files.get("junit.xml")).contains("; kv.write.max");
+    }
 }

@@ -167,6 +167,9 @@ public final class SwarmConsole {
         line("        " + options.style().plain(swarm.prefixOf(swarm.file(first))) + runs.size()
                 + (runs.size() == 1 ? " run, seed " : " runs, seeds ") + seeds
                 + (runs.size() > SEEDS_NAMED_MAX ? ", …" : ""));
+        Swarm.alsoBroken(runs)
+                .forEach((failure, count) -> line("        "
+                        + options.style().plain("also broken, in " + count + ": " + failure)));
         line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
     }
 

@@ -161,6 +161,11 @@ final class SwarmJson {
 
     private void failure(FailureClass failure, List<SwarmRun> runs) throws IOException {
         json.writeStartObject();
+        json.writeObjectFieldStart("also_broken");
+        for (Map.Entry<FailureClass, Integer> other : Swarm.alsoBroken(runs).entrySet()) {
+            json.writeNumberField(other.getKey().toString(), other.getValue());
+        }
+        json.writeEndObject();
         json.writeStringField("kind", RunLines.word(failure.kind()));
         json.writeStringField("replay", swarm.file(runs.get(0)).replayCommand(runs.get(0)));
         json.writeArrayFieldStart("runs");

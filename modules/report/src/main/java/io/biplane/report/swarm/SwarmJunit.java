@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -111,7 +112,10 @@ final class SwarmJunit {
             mark(
                     "failure",
                     file.replayCommand(run) + ": "
-                            + run.failureWords().orElse("took another course in another process"));
+                            + run.failureWords().orElse("took another course in another process")
+                            + run.lesserFailures().stream()
+                                    .map(other -> "; " + other)
+                                    .collect(Collectors.joining()));
         } else {
             mark(
                     "skipped",

@@ -96,6 +96,9 @@ final class SwarmPage {
                 .distinct()
                 .collect(Collectors.joining("; "));
         html.append(variants.isEmpty() ? "" : Svg.escape(", with " + variants));
+        Swarm.alsoBroken(runs)
+                .forEach((other, count) -> html.append("<br>")
+                        .append(Svg.escape("also broken, in " + count + ": " + other)));
         html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
         html.append(runs.stream()
                 .limit(SEEDS_NAMED_MAX)

@@ -249,6 +249,14 @@ public record Swarm(
         return classes;
     }
 
+    /** What some runs have broken besides the worst thing in each, and how many of them have. */
+    public static Map<FailureClass, Integer> alsoBroken(List<SwarmRun> some) {
+        TreeMap<FailureClass, Integer> counts = new TreeMap<>();
+        some.forEach(
+                run -> run.lesserFailures().forEach(one -> counts.merge(one, 1, Integer::sum)));
+        return counts;
+    }
+
     /** Some of the runs, file by file. */
     public List<List<SwarmRun>> byFile(List<SwarmRun> some) {
         return files.stream()

@@ -130,6 +130,11 @@ public record SwarmRun(
         return run.flatMap(known -> known.failures().stream().findFirst());
     }
 
+    /** What else was broken, the worse first. */
+    public List<FailureClass> lesserFailures() {
+        return run.stream().flatMap(known -> known.failures().stream().skip(1)).toList();
+    }
+
     /** Labels of the variants that came to their end with that; none where nothing is compared. */
     public List<String> brokenVariants() {
         return run.stream()
