@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,26 @@ class ExplainTest {
         assertThat(session.out())
                 .contains("At 2.000 s:", "pause n", "kv: no operation ended ok from")
                 .containsPattern("Why: .* it stood still from 1.0 s on; .*pause n\\d at 1.0 s\\.");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aNodeStartsBehindItsFault_then_theFaultDoesNotGoOn() throws Exception {
+        Path killed = run("killed", CUT.replace("pause:", "kill:"));
+        Session session = new Session();
+        session.run("explain", killed.toString(), "--at", "3s");
+        assertThat(session.out()).contains(" is healed since 2.500 s").doesNotContain("goes on");
+        assertThat(killed.resolve("results.json")).content().containsPattern("healed_ns\" ?: 25");
+    }
+
+    /** Its clients are answered a moment later. */
+    @Test
+    void when_aReplayStopsInAnOutage_then_whoWaitsHasNoError() {
+        Session session = new Session();
+        session.run("replay", run, "--until", "2400ms");
+        assertThat(session.out().lines().filter(row -> row.strip().startsWith("2.4s")))
+                .isNotEmpty()
+                .allMatch(row -> row.matches(" *2.4s +0 .*"));
     }
 
     @Test

@@ -56,7 +56,12 @@ record Answer(List<String> troubles, List<Outage> outages, List<Explained> opera
         List<String> found = new ArrayList<>();
         for (FaultWindow step : variant.course().faults()) {
             if (step.fromNanos() <= at && step.endNanos(variant.trace().endedAtNanos()) >= at) {
-                found.add(step.label() + " goes on, since " + seconds(step.fromNanos()));
+                long healed = step.healedNanos().orElse(Long.MAX_VALUE);
+                found.add(step.label()
+                        + (at < healed
+                                ? " goes on, since " + seconds(step.fromNanos())
+                                : " is healed since " + seconds(healed)
+                                        + ", and a node that it has ended is not back yet"));
             }
         }
         // What lasts when the run ends is closed at its last instant, and is still so at it. A

@@ -67,6 +67,7 @@ public final class Narrator {
     private void outage(Outage outage) {
         lines.add(outage.load() + ": no operation ended ok from "
                 + Answer.seconds(outage.fromNanos()) + " to "
+                + (outage.untilNanos() < variant.trace().endedAtNanos() ? "" : "the run's end at ")
                 + Answer.seconds(outage.untilNanos()));
         why(outage.chain());
     }
@@ -88,16 +89,28 @@ public final class Narrator {
         lines.add(which + "a " + operation.operation() + " of " + path.client() + ", due at "
                 + Answer.seconds(operation.dueAtNanos()) + ", took "
                 + length(operation.responseNanos())
-                + ending(operation) + (path.line() > 0 ? " (line " + path.line() + ")" : ""));
+                + ending(path) + (path.line() > 0 ? " (line " + path.line() + ")" : ""));
         steps(path);
         why(explained.chain());
     }
 
-    private static String ending(RawSample operation) {
+    private String ending(OperationPath path) {
+        RawSample operation = path.operation();
+        if (operation.ending() == RawSample.Ending.INFO && path.line() == 0) {
+            return " and was never sent";
+        }
         return switch (operation.ending()) {
             case OK -> "";
             case FAIL -> " and failed";
-            case INFO -> ", with an unknown outcome";
+            case INFO -> {
+                if (operation.doneAtNanos() > variant.trace().endedAtNanos()) {
+                    yield " and had no answer by the run's end";
+                }
+                // The history may know what became of one that its client has given up.
+                yield path.error().isEmpty()
+                        ? " and had no answer in time"
+                        : ", with an unknown outcome";
+            }
         };
     }
 

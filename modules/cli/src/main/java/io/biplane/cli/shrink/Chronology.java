@@ -8,12 +8,15 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.change.TestbedChange;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Decided;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
@@ -27,6 +30,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -90,12 +94,19 @@ final class Chronology implements RunObserver, Decided.Reader {
         lines.addAll(reasons);
         variant.findings().checks().stream()
                 .filter(check -> check.outcome() == Outcome.BROKEN)
-                .forEach(check -> lines.add(check.name() + ": " + check.detail()));
+                .forEach(check -> lines.add(check.name() + ": " + check.detail() + when(check)));
         variant.findings().thresholds().stream()
                 .filter(threshold -> threshold.outcome() == Outcome.BROKEN)
                 .forEach(threshold ->
                         lines.add(threshold.threshold().text() + ": " + threshold.measured()));
         return lines;
+    }
+
+    private static String when(CheckResult check) {
+        return check.atNanos().stream()
+                .mapToObj(at -> String.format(Locale.ROOT, ", first at %.3fs", at / 1e9))
+                .findFirst()
+                .orElse("");
     }
 
     /**
@@ -202,9 +213,17 @@ final class Chronology implements RunObserver, Decided.Reader {
 
     @Override
     public void change(long atNanos, String host, StateChange change) {
-        // What the recovery behind the horizon does has led to nothing.
+        if (atNanos > scenario.horizonNanos()) {
+            return; // what the recovery behind the horizon does has led to nothing
+        }
+        // Its step is over only when it serves, which a short run does not live to see.
+        if (change instanceof TestbedChange.FaultHappened fault
+                && fault.fault().equals("host.boot")
+                && !Loads.isOfClients(host)
+                && atNanos >= 0) {
+            steps.add(new Sentence(atNanos, host + " is started"));
+        }
         NotableChange.text(change)
-                .filter(text -> atNanos <= scenario.horizonNanos())
                 .ifPresent(
                         text -> changes.add(new Sentence(atNanos, Sentences.change(host, text))));
     }

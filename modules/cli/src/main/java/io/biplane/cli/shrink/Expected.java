@@ -29,8 +29,11 @@ final class Expected {
      */
     static Tree only(Tree file, FailureClass failure, Judge judge) {
         Tree without = Overlay.without(file, EXPECT);
-        for (Tree one : singly(file.at(EXPECT).orElse(without))) {
-            Tree candidate = Overlay.set(file, EXPECT, one).orElseThrow();
+        // Some checks are made in every run, and need no expectation.
+        List<Tree> candidates = new ArrayList<>(List.of(without));
+        singly(file.at(EXPECT).orElse(without))
+                .forEach(one -> candidates.add(Overlay.set(file, EXPECT, one).orElseThrow()));
+        for (Tree candidate : candidates) {
             Optional<Scenario> scenario = judge.read(TreeWriter.write(candidate));
             if (scenario.filter(read -> isAbout(read.expectations(), failure)).isPresent()) {
                 return candidate;

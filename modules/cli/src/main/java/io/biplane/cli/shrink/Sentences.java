@@ -52,8 +52,12 @@ final class Sentences {
                     "(\\S+) range.snapshot range=(\\S+) to=(\\S+) .*",
                     "$1 sends a snapshot of $2 to $3"),
             Wording.of(
-                    "\\S+ client.reconnected client=(\\S+) from=(\\S+) to=(\\S+)",
-                    "$1 leaves $2 and connects to $3"));
+                    "\\S+ session.moved client=(\\S+) from=(\\S+) to=(\\S+)",
+                    "$1 leaves $2 and connects to $3"),
+            Wording.of(
+                    "\\S+ client.reconnected client=(\\S+) from=\\S+ to=(\\S+)",
+                    "$1 connects to $2 anew"),
+            Wording.of("(\\S+) clock.unreliable reason=(.*)", "$1 finds its clock unreliable: $2"));
 
     /** Messages of Raft, each behind its range's name; {@code %s} stands for who gets it. */
     private static final List<Wording> MESSAGES = List.of(

@@ -49,6 +49,7 @@ class RewrittenTest {
                 List.of(),
                 true,
                 atNanos,
+                OptionalLong.empty(),
                 OptionalLong.empty());
     }
 

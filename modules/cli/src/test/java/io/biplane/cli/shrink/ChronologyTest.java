@@ -46,6 +46,33 @@ class ChronologyTest {
                 .doesNotContain("tenant.");
     }
 
+    /** The run is too short for the nodes to serve again, as shrinking leaves it. */
+    @Test
+    void what_only_the_end_of_the_run_ends_is_told_as_that() throws Exception {
+        String told = told(REAL, """
+                scenario: all die for a moment
+                clusters: { east: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 2/s, only: 1/2-3 } }
+                timeline: [{ at: 200ms, id: dark, kill: all_nodes, for: 100ms }]
+                horizon: 2500ms
+                expect: { overall: { kv.max: < 1s } }
+                """);
+        assertThat(told)
+                .containsSubsequence(
+                        "0.300s  n1 is started",
+                        " is given up, never sent",
+                        " to the run's end at 2.500 s")
+                .doesNotContain("unknown", "clients-kv is started");
+    }
+
+    @Test
+    void a_client_that_moves_is_told_from_one_that_comes_back() {
+        assertThat(Sentences.change("clients-kv", "session.moved client=kv-3 from=n3 to=n2"))
+                .isEqualTo("kv-3 leaves n3 and connects to n2");
+        assertThat(Sentences.change("clients-kv", "client.reconnected client=kv-3 from=n2 to=n2"))
+                .isEqualTo("kv-3 connects to n2 anew");
+    }
+
     @Test
     void decisions_of_the_file_are_told_and_so_is_what_it_leaves_to_its_seed() throws Exception {
         String told = told(REAL, """

@@ -313,7 +313,8 @@ class ShrinkerTest {
                 new FaultWindow.Action(step, true, true, FaultWindow.Subject.NODE);
         List<List<String>> machines =
                 Stream.of(sides).map(side -> List.of(side.split(","))).toList();
-        return new FaultWindow(step, action, step, machines, true, 0, OptionalLong.empty());
+        return new FaultWindow(
+                step, action, step, machines, true, 0, OptionalLong.empty(), OptionalLong.empty());
     }
 
     /** The step names a node that goes, and the one operation belongs to a client that goes. */
@@ -455,6 +456,15 @@ class ShrinkerTest {
                 .doesNotContain("no_lost_writes");
         assertThat(shrink(engine(any -> true, any -> false), 1, file).text())
                 .doesNotContain("effective_settings");
+    }
+
+    @Test
+    void a_check_that_every_run_has_keeps_no_other_expected() throws Exception {
+        Judge judge = new Judge(engine(any -> true, any -> false), "ten.yaml", "test");
+        Tree file = ScenarioFile.parse("ten.yaml", FILE, Overrides.NONE).shortened(1);
+        FailureClass failure = new FailureClass(FailureClass.Kind.CHECK, "single_leaseholder", "");
+
+        assertThat(Expected.only(file, failure, judge).at(Expected.EXPECT)).isEmpty();
     }
 
     @Test

@@ -218,6 +218,7 @@ public final class JsonReport implements ReportWriter {
     private static void fault(JsonGenerator json, FaultWindow fault) throws IOException {
         json.writeStartObject();
         json.writeNumberField("from_ns", fault.fromNanos());
+        at(json, "healed_ns", fault.healedNanos());
         json.writeStringField("label", fault.label());
         json.writeBooleanField("lasting", fault.lasting());
         json.writeStringField("step", fault.step());

@@ -105,10 +105,10 @@ final class Story {
 
     private void steps() {
         for (FaultWindow step : variant.course().faults()) {
-            String length = step.lasting() && step.untilNanos().isPresent()
-                    ? ", over after " + length(step.untilNanos().getAsLong() - step.fromNanos())
-                    : step.lasting() ? ", until the end" : "";
-            say(step.fromNanos(), Voice.TIMELINE, step.label() + length);
+            say(
+                    step.fromNanos(),
+                    Voice.TIMELINE,
+                    step.label() + (step.lasting() ? lasted(step) : ""));
             demands(step);
             missed(step);
             felt(step);
@@ -117,6 +117,17 @@ final class Story {
                 say(step.fromNanos(), Voice.CLUSTER, "meanwhile: " + counts);
             }
         }
+    }
+
+    /** A fault that ends processes is over when they serve again, long after they are started. */
+    private String lasted(FaultWindow step) {
+        String healed = step.healedNanos().isPresent()
+                ? ", healed after " + length(step.healedNanos().getAsLong() - step.fromNanos())
+                : "";
+        if (step.untilNanos().isPresent()) {
+            return healed + ", over after " + length(endOf(step) - step.fromNanos());
+        }
+        return healed.isEmpty() ? ", until the end" : healed + "; a node still starts at the end";
     }
 
     /**

@@ -142,7 +142,8 @@ class ConsoleTest {
                 List.of(),
                 true,
                 10 * SECOND,
-                until);
+                until,
+                OptionalLong.empty());
     }
 
     private List<StepOutcome> steps() {

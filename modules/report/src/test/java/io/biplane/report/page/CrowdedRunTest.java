@@ -70,7 +70,8 @@ final class CrowdedRunTest {
                     from,
                     random.nextBoolean()
                             ? OptionalLong.of(from + random.nextLong(9_000 * MS))
-                            : OptionalLong.empty()));
+                            : OptionalLong.empty(),
+                    OptionalLong.empty()));
         }
         List<Lane> lanes = new ArrayList<>();
         for (int i = 0; i < 6; i++) {

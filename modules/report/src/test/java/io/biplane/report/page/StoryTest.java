@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The sentences of a run: what stands out is told, once, in order of time; what does not is not.
@@ -50,7 +51,8 @@ final class StoryTest {
                 List.of(),
                 true,
                 fromMs * MS,
-                OptionalLong.of(untilMs * MS));
+                OptionalLong.of(untilMs * MS),
+                OptionalLong.empty());
     }
 
     private void operation(long dueMs, long takesMs, RawSample.Ending ending) {
@@ -80,6 +82,21 @@ final class StoryTest {
         return Story.of(variant).stream()
                 .map(line -> line.voice().word() + ": " + line.text())
                 .toList();
+    }
+
+    @Test
+    void a_node_that_is_started_again_is_not_told_as_down_until_it_serves() {
+        Action kill = new Action("kill", true, false, Subject.NODE);
+        OptionalLong healed = OptionalLong.of(1_100 * MS);
+        List<FaultWindow> steps = Stream.of(OptionalLong.of(5 * SECOND), OptionalLong.empty())
+                .map(end ->
+                        new FaultWindow("a", kill, "kill n2", List.of(), true, SECOND, end, healed))
+                .toList();
+
+        assertThat(story(steps, List.of()))
+                .containsExactly(
+                        "timeline: kill n2, healed after 100 ms, over after 4.00 s",
+                        "timeline: kill n2, healed after 100 ms; a node still starts at the end");
     }
 
     @Test

@@ -65,7 +65,7 @@ public record Check(
                         + "entries stay; at the end replicas that have applied the same entries hold the same rows, and with all healed none stands still; one that still catches up is not compared"),
         SINGLE_LEASEHOLDER(
                 false,
-                "no two nodes hold a valid lease of one range at the same time, while clocks keep max_offset"),
+                "no two nodes hold a valid lease of one range at the same time, while clocks keep max_offset; with max_offset_check: false also beyond it"),
         TENANT_ISOLATION(
                 false,
                 "no request of a virtual cluster reaches a key outside its own keyspace, and no client another virtual cluster than it names"),

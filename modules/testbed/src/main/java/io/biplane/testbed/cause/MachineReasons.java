@@ -8,6 +8,7 @@ import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
 import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -238,5 +239,39 @@ final class MachineReasons {
                         .map(lost -> lostBetween(lost, step.host())))
                 .or(() -> troubles.holdingUp(step.host(), follower, step).map(List::of))
                 .orElse(List.of());
+    }
+
+    /**
+     * A holder whose clock is too far off answers, and is not believed; or it believes nobody. So
+     * it is with the node that asks it.
+     */
+    Optional<List<Cause>> untrusted(Step step, Lane.Segment lease) {
+        long from = step.fromNanos();
+        long until = Math.min(step.untilNanos(), lease.untilNanos());
+        String holder = lease.value();
+        return wrongClock(holder, "held the lease of " + step.about(), from, until)
+                .or(() -> wrongClock(step.host(), "asked for " + step.about(), from, until));
+    }
+
+    private Optional<List<Cause>> wrongClock(String host, String role, long from, long until) {
+        return troubles.clockStep(host, from, until)
+                .filter(since -> troubles.facts().hasClockRefusal(host, from, until))
+                .map(since -> troubles.withStep(
+                        new Cause(
+                                Kind.CLOCK,
+                                since,
+                                "the clock of " + host + ", which " + role
+                                        + ", was so wrong that messages were refused for their timestamps"),
+                        host));
+    }
+
+    /** Whether a machine was down or starting for most of a wait. */
+    boolean wasMostlyStarting(Step step) {
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        return troubles.facts()
+                .untilStarted(machine(step), from, until)
+                .anyMatch(down -> down.nanosWithin(from, until)
+                        >= Math.max(Reasons.TOLD_NANOS_MIN, step.nanos() / 2));
     }
 }

@@ -15,6 +15,7 @@ import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -104,10 +105,10 @@ public final class Reasons {
         if (gap.isPresent()
                 && !gap.get().isLapse()
                 && most.part() != Part.CONNECT
-                && gap.get().holder().equals(machine(most))) {
+                && (most.part() == Part.REFUSED || gap.get().holder().equals(machine(most)))) {
             String unanswered = MachineReasons.waited(Kind.NETWORK) + machine(most);
             chain.addAll(Chains.inTurn(
-                    most.part() == Part.PROPOSE || most.part() == Part.QUORUM
+                    EnumSet.of(Part.PROPOSE, Part.QUORUM, Part.REFUSED).contains(most.part())
                             ? ofStep(most)
                             : one(most, Kind.NETWORK, unanswered),
                     leases.end(gap.get())));
@@ -218,6 +219,7 @@ public final class Reasons {
     private static List<Cause> unanswered(OperationPath path, long due, LeaseGap gap) {
         long before = gap.fromNanos() - due;
         long waited = path.steps().stream()
+                .filter(step -> step.part() != Part.REFUSED)
                 .filter(step ->
                         step.fromNanos() < gap.fromNanos() && machine(step).equals(gap.holder()))
                 .mapToLong(step -> Math.min(step.untilNanos(), gap.fromNanos()) - step.fromNanos())
@@ -302,7 +304,8 @@ public final class Reasons {
         String system = SimClusters.beside(virtualCluster, "system");
         String range = virtualCluster + (virtualCluster.equals(system) ? ".tables" : ".system");
         long from = step.fromNanos();
-        if (chain.size() == 1 && !machine(step).isEmpty()) {
+        // A node that starts has no server to log in to.
+        if (chain.size() == 1 && !machine(step).isEmpty() && !machines.wasMostlyStarting(step)) {
             leases.longestGap(List.of(range), from, step.untilNanos())
                     .filter(gap -> gap.nanosWithin(from, step.untilNanos()) >= step.nanos() / 2)
                     .ifPresent(gap -> {
@@ -400,7 +403,7 @@ public final class Reasons {
     /** Replicas are asked in vain for as long as the one that may serve does not answer. */
     private List<Cause> refused(Step step) {
         return troubles.segment(Lane.Kind.LEASE, step.about(), step.fromNanos())
-                .flatMap(lease -> untrusted(step, lease).or(() -> unheard(step, lease)))
+                .flatMap(lease -> machines.untrusted(step, lease).or(() -> unheard(step, lease)))
                 .orElseGet(() -> onItsWay(step));
     }
 
@@ -422,23 +425,6 @@ public final class Reasons {
                         + ", did not answer, and others refused the requests"));
         lost.ifPresent(stretch -> chain.addAll(machines.lostBetween(stretch, holder)));
         return Optional.of(chain);
-    }
-
-    /** A holder whose clock is too far off answers, and is not believed; or it believes nobody. */
-    private Optional<List<Cause>> untrusted(Step step, Lane.Segment lease) {
-        String holder = lease.value();
-        long from = step.fromNanos();
-        long until = Math.min(step.untilNanos(), lease.untilNanos());
-        return troubles.clockStep(holder, from, until)
-                .filter(since -> troubles.facts().hasClockRefusal(holder, from, until))
-                .map(since -> troubles.withStep(
-                        new Cause(
-                                Kind.CLOCK,
-                                since,
-                                "the clock of " + holder + ", which held the lease of "
-                                        + step.about()
-                                        + ", was so wrong that messages were refused for their timestamps"),
-                        holder));
     }
 
     /** A leaseholder that does not lead hands its writes to who does. */

@@ -107,7 +107,7 @@ public record OperationPath(
         ROUTE("looks for the range"),
         /** A replica was asked. */
         ASK("waits for an answer of"),
-        /** A replica has refused; somebody else is asked, perhaps after a pause. */
+        /** A replica has refused; who has asked it asks another, perhaps after a pause. */
         REFUSED("was refused and looks for who may serve"),
         LEASE("waits for the lease of"),
         LATCH("waits for a latch on"),

@@ -158,6 +158,8 @@ public final class MessageText {
             line.append('-');
         } else if (value instanceof Optional<?> optional) {
             value(optional.orElse(null), depth);
+        } else if (value instanceof Enum<?> only && only.name().equals("INSTANCE")) {
+            word(only.getDeclaringClass().getSimpleName());
         } else if (value instanceof Number
                 || value instanceof Boolean
                 || value instanceof Character

@@ -47,7 +47,7 @@ final class SeriesRecorder {
         changes(
                 "reconnects",
                 "Reconnects",
-                "A client lost its session and made a new one on another node: connect, authenticate, go on.",
+                "A client lost its session and made a new one, on the same node or another: connect, authenticate, go on.",
                 TestbedChange.SessionMoved.class,
                 TestbedChange.ClientReconnected.class);
         changes(

@@ -103,7 +103,9 @@ final class PathReader {
                         mark.host(),
                         mark.atNanos() - mark.queuedNanos());
             }
-            begin(part.get(), mark.host(), about(mark, part.get()), mark.atNanos());
+            String asker = part.get() == Part.REFUSED ? lastAsker() : "";
+            String host = asker.isEmpty() ? mark.host() : asker;
+            begin(part.get(), host, about(mark, part.get()), mark.atNanos());
             before = mark;
         }
         Optional<Long> endedAt = gatewayEnd(own, end, ends);

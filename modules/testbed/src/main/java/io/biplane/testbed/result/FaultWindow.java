@@ -16,6 +16,8 @@ import java.util.OptionalLong;
  *     else a moment
  * @param fromNanos when it began
  * @param untilNanos when it was complete; empty: not before the end of the run
+ * @param healedNanos when its fault ended, if the step lasted beyond that: it is complete when the
+ *     nodes serve again whose processes the fault has ended
  */
 public record FaultWindow(
         String step,
@@ -24,7 +26,8 @@ public record FaultWindow(
         List<List<String>> sides,
         boolean lasting,
         long fromNanos,
-        OptionalLong untilNanos) {
+        OptionalLong untilNanos,
+        OptionalLong healedNanos) {
     public FaultWindow {
         sides = sides.stream().map(List::copyOf).toList();
     }

@@ -342,6 +342,7 @@ final class LastingFaults {
             progress.complete();
             return;
         }
+        progress.healed();
         // Whoever ended itself meanwhile did so over this fault, or over another that lasts.
         List<SimNode> due = selfEnded.since(ended.fault().sinceNanos()).stream()
                 .filter(node -> ended.danger() == Danger.CLOCKS

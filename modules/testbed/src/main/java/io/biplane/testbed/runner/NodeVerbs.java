@@ -422,6 +422,7 @@ final class NodeVerbs {
                     .filter(node -> !node.isRunning())
                     .forEach(SimNode::boot);
             if (forNanos.isPresent()) {
+                firing.progress().healed();
                 judgeStart(gone, firing, firing.progress()::complete);
             }
         });

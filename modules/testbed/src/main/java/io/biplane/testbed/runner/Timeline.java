@@ -49,16 +49,25 @@ final class Timeline {
      */
     private boolean isOver;
 
-    /** When a step fired, since zero, and what it says it does; -1 before. */
-    private record Firing(long atNanos, String words, List<List<String>> sides, boolean isRefused) {
-        static final Firing NEVER = new Firing(-1, "", List.of(), false);
+    /** When a step fired and was healed, since zero, and what it says it does; -1 before. */
+    private record Firing(
+            long atNanos,
+            String words,
+            List<List<String>> sides,
+            boolean isRefused,
+            long healedNanos) {
+        static final Firing NEVER = new Firing(-1, "", List.of(), false, -1);
 
         String label() {
             return isRefused ? words + ", refused" : words;
         }
 
         Firing refused() {
-            return new Firing(atNanos, words, sides, true);
+            return new Firing(atNanos, words, sides, true, healedNanos);
+        }
+
+        Firing healedAt(long nanos) {
+            return new Firing(atNanos, words, sides, isRefused, nanos);
         }
     }
 
@@ -349,7 +358,7 @@ final class Timeline {
 
         @Override
         public void began(String label, List<List<String>> sides) {
-            state.firing = new Firing(sinceZeroNanos(), label, sides, false);
+            state.firing = new Firing(sinceZeroNanos(), label, sides, false, -1);
             observer.stepFired(window(state));
         }
 
@@ -368,6 +377,11 @@ final class Timeline {
                 }
                 fireFollowers(state);
             }
+        }
+
+        @Override
+        public void healed() {
+            state.firing = state.firing.healedAt(sinceZeroNanos());
         }
 
         @Override
@@ -437,6 +451,9 @@ final class Timeline {
     }
 
     private FaultWindow window(StepState state) {
+        long healed = state.firing.healedNanos();
+        boolean outlastsHeal =
+                healed >= 0 && (state.completedAtNanos < 0 || state.completedAtNanos > healed);
         return new FaultWindow(
                 state.step.id(),
                 Translation.action(state.step.verb()),
@@ -446,6 +463,7 @@ final class Timeline {
                 state.firing.atNanos(),
                 state.completedAtNanos < 0
                         ? OptionalLong.empty()
-                        : OptionalLong.of(state.completedAtNanos));
+                        : OptionalLong.of(state.completedAtNanos),
+                outlastsHeal ? OptionalLong.of(healed) : OptionalLong.empty());
     }
 }

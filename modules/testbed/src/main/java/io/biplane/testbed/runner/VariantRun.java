@@ -22,6 +22,7 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.files.Recording;
+import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Ticker;
 import io.biplane.testbed.observe.DecisionReading;
 import io.biplane.testbed.observe.MessageRecorder;
@@ -246,11 +247,7 @@ final class VariantRun implements AutoCloseable {
         if (!interrupted) {
             stop.attempt(() -> loads.end(scenario.times().graceNanos()));
         }
-        if (interrupted || stop.crash().isPresent()) {
-            loads.cutOff(scenario.times().graceNanos());
-        }
-        seconds.ended(ended, loads.samples());
-        rows.ended(ended, loads.samples());
+        closeSamples(ended, interrupted);
         VariantOutcome outcome =
                 new VariantOutcome(scenario, recorder, loads, timeline, faults, ended);
         if (!interrupted) {
@@ -268,6 +265,18 @@ final class VariantRun implements AutoCloseable {
                 .map(crash ->
                         outcome.stopped(seen, EarlyEnds.check(scenario, crash, world.clusters())))
                 .orElseGet(() -> outcome.result(seen, interrupted));
+    }
+
+    /** Who only looks at a run as far as an instant is not told of errors that it never had. */
+    private void closeSamples(long endedNanos, boolean interrupted) {
+        List<Samples> shown = interrupted && request.inspection().isPresent()
+                ? loads.samples().stream().map(Samples::copy).toList()
+                : loads.samples();
+        if (interrupted || stop.crash().isPresent()) {
+            loads.cutOff(scenario.times().graceNanos());
+        }
+        seconds.ended(endedNanos, loads.samples());
+        rows.ended(endedNanos, shown);
     }
 
     private void follow(long zero, TargetResolver targets) {

@@ -68,6 +68,9 @@ final class VerbExecutor {
         /** Its effect has come about, or its fault was healed. */
         void complete();
 
+        /** Its fault is healed; it may still wait for nodes to start. */
+        void healed();
+
         /** Nothing has come of it: what waits for it goes on, and it has no time to measure. */
         void giveUp();
 
@@ -296,18 +299,14 @@ final class VerbExecutor {
         // Nor has it anything against one that is still starting, which is soon spared no more.
         List<SimNode> amongStarting = world.clusters().all().stream()
                 .map(SimCluster::nodes)
-                .filter(nodes -> areAllStarting(nodes.stream().filter(isFree).toList()))
+                .filter(nodes ->
+                        Starts.areUnderWay(nodes.stream().filter(isFree).toList()))
                 .flatMap(List::stream)
                 .toList();
         Predicate<SimNode> isLegal =
                 node -> (amongStarting.contains(node) ? isTouched : isFree).test(node);
         return targets.resolve(step.id(), verb.sides(), isLegal)
                 .or(() -> targets.resolve(step.id(), verb.sides(), isTouched));
-    }
-
-    private static boolean areAllStarting(List<SimNode> nodes) {
-        return !nodes.isEmpty()
-                && nodes.stream().allMatch(node -> node.isRunning() && !node.isReady());
     }
 
     /** Begins a step as soon as the cluster can bear it; roles are those of that moment. */

@@ -60,6 +60,7 @@ class ReasonsTest {
                 List.of(List.of("n2")),
                 true,
                 2 * SECOND,
+                OptionalLong.empty(),
                 OptionalLong.empty());
         Troubles troubles = new Troubles(facts, new Losses(), List.of(killed), lanes, new Voters());
         return new Reasons(troubles, END).of(lookup()).stream().map(Cause::text).toList();

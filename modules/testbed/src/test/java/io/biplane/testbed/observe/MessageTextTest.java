@@ -40,6 +40,15 @@ final class MessageTextTest {
         assertThat(MessageText.kind(message)).isEqualTo("MessageTextTest.Plain");
     }
 
+    private enum Look {
+        INSTANCE
+    }
+
+    @Test
+    void the_only_one_of_its_kind_is_called_by_that() {
+        assertThat(MessageText.of(Look.INSTANCE)).isEqualTo("Look");
+    }
+
     @Test
     void a_type_with_a_text_of_its_own_keeps_it() {
         assertThat(MessageText.of(new Holder(new Named(7))))

@@ -33,6 +33,7 @@ class PhasesTest {
                         List.of(),
                         true,
                         10,
+                        OptionalLong.empty(),
                         OptionalLong.empty()),
                 moment(60));
         assertThat(Phases.calms(faults, 100)).containsExactly(new Window(0, 10));
@@ -47,7 +48,8 @@ class PhasesTest {
                 List.of(),
                 false,
                 10,
-                OptionalLong.of(30));
+                OptionalLong.of(30),
+                OptionalLong.empty());
         assertThat(Phases.calms(List.of(finalize, moment(60)), 100))
                 .containsExactly(new Window(0, 10), new Window(30, 60));
     }
@@ -81,7 +83,8 @@ class PhasesTest {
                 List.of(),
                 true,
                 from,
-                OptionalLong.of(until));
+                OptionalLong.of(until),
+                OptionalLong.empty());
     }
 
     private static FaultWindow moment(long at) {
@@ -92,6 +95,7 @@ class PhasesTest {
                 List.of(),
                 false,
                 at,
-                OptionalLong.of(at));
+                OptionalLong.of(at),
+                OptionalLong.empty());
     }
 }

@@ -30,6 +30,7 @@ public final class CauseLog implements RunObserver, CauseListener {
             "breaker.",
             "client.",
             "clock.ended",
+            "clock.unreliable",
             "disk.ended",
             "drain.done",
             "drain.phase",
@@ -53,7 +54,9 @@ public final class CauseLog implements RunObserver, CauseListener {
     private final Listener listener = new Listener();
     private long zeroNanos;
     private Optional<UnaryOperator<String>> naming = Optional.empty();
-    private Optional<Simulation> run = Optional.empty();
+    private Optional<Run> run = Optional.empty();
+
+    private record Run(Simulation simulation, long horizonNanos) {}
 
     /**
      * A change of state.
@@ -80,6 +83,10 @@ public final class CauseLog implements RunObserver, CauseListener {
         long untilNanos() {
             return operation.sample().doneAtNanos();
         }
+
+        boolean wasSent() {
+            return operation.line() > 0;
+        }
     }
 
     @Override
@@ -89,7 +96,7 @@ public final class CauseLog implements RunObserver, CauseListener {
                 kinds.add(events.stateChange());
             }
         });
-        run = Optional.of(simulation);
+        run = Optional.of(new Run(simulation, scenario.horizonNanos()));
         simulation.trace().onEvent(new CauseNumbers(simulation.causes(), listener));
     }
 
@@ -152,7 +159,12 @@ public final class CauseLog implements RunObserver, CauseListener {
 
     /** What was carried out last: when the run has crashed, what led to that. */
     int last() {
-        return run.map(simulation -> (int) simulation.causes().now()).orElse(0);
+        return run.map(made -> (int) made.simulation().causes().now()).orElse(0);
+    }
+
+    /** Whether an instant, since zero, lies behind the scenario's horizon. */
+    boolean isBehindHorizon(long atNanos) {
+        return run.filter(made -> atNanos > made.horizonNanos()).isPresent();
     }
 
     /** Path of the actor that ran last: when the run has crashed, the one that it did in. */

@@ -198,7 +198,14 @@ final class Composition {
         String ending = switch (operation.operation().sample().ending()) {
             case OK -> " is answered";
             case FAIL -> " has failed";
-            case INFO -> " ends unknown";
+            case INFO -> {
+                if (!operation.wasSent()) {
+                    yield " is given up, never sent";
+                }
+                yield log.isBehindHorizon(operation.untilNanos())
+                        ? " is given up: the run is over"
+                        : " ends unknown";
+            }
         };
         String words = Questions.words(operation);
         return List.of(

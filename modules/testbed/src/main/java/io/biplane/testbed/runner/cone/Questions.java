@@ -89,7 +89,8 @@ public final class Questions {
         String ending = switch (sample.ending()) {
             case OK -> "";
             case FAIL -> ", which failed";
-            case INFO -> ", with an unknown outcome";
+            case INFO ->
+                one.wasSent() ? ", whose outcome it does not know" : ", which was never sent";
         };
         return "a " + sample.operation() + " of " + one.operation().client() + ending;
     }

@@ -85,8 +85,9 @@ final class Steps {
         List<Mark> marks = new ArrayList<>();
         for (FaultWindow step : shown) {
             marks.add(mark(step.fromNanos(), step.label(), step));
-            if (step.lasting() && step.untilNanos().orElse(Long.MAX_VALUE) <= untilNanos) {
-                marks.add(mark(step.untilNanos().getAsLong(), "end of " + step.label(), step));
+            long healed = step.healedNanos().orElse(step.untilNanos().orElse(Long.MAX_VALUE));
+            if (step.lasting() && healed <= untilNanos) {
+                marks.add(mark(healed, "end of " + step.label(), step));
             }
         }
         return marks;

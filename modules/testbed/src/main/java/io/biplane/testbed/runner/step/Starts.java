@@ -95,4 +95,10 @@ public record Starts(
         boolean lacksMajority = 2 * gone < members.size() && 2 * (gone + hit) >= members.size();
         return node.isRunning() && (faulty.contains(node.name()) || lacksMajority);
     }
+
+    /** Whether there are nodes, and each runs and does not serve yet. */
+    public static boolean areUnderWay(List<SimNode> nodes) {
+        return !nodes.isEmpty()
+                && nodes.stream().allMatch(node -> node.isRunning() && !node.isReady());
+    }
 }

@@ -111,7 +111,8 @@ public final class Disturbances {
                 window.sides(),
                 true,
                 window.fromNanos(),
-                untilNanos);
+                untilNanos,
+                window.healedNanos());
     }
 
     private boolean startsAgain(FaultWindow later, TimelineStep kill, String machine) {

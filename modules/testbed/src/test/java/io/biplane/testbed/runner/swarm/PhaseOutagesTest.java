@@ -26,7 +26,8 @@ class PhaseOutagesTest {
                 List.of(),
                 from < until,
                 from * SECOND,
-                OptionalLong.of(until * SECOND));
+                OptionalLong.of(until * SECOND),
+                OptionalLong.empty());
     }
 
     private static SwarmRun run(long seed, Map<String, Long> outages) {
