@@ -55,6 +55,29 @@ class SwarmFiguresTest {
                 .contains("during kill");
     }
 
+    private static final String PAUSE = "{ at: 1s, pause: n1, for: 100ms }";
+
+    @Test
+    void a_gate_that_has_no_fault_to_try_is_not_green() throws Exception {
+        assertThat(summary(PAUSE, "--seeds 1 --faults kill --gate --floor canary=0", 3))
+                .contains("faults: there is none to try");
+        assertThat(folder.resolve("store/latest/1-a/source.yaml"))
+                .as("for 'compare'")
+                .content()
+                .contains("# with --faults kill", PAUSE);
+    }
+
+    @Test
+    @Tag("slow")
+    void missed_floors_count_the_seeds_and_name_a_check_that_fits_the_load() throws Exception {
+        assertThat(summary(
+                        PAUSE,
+                        "--seeds 1..2 --gate --floor sometimes=3 --set expect.sometimes=[plan_cold]"
+                                + " --set load={\"l\":{\"workload\":append,\"clients\":2,\"rate\":10/s}}",
+                        3))
+                .contains("happened with 2 of 2 seeds", "has to with 3", "such as serializable(l)");
+    }
+
     /** These seeds draw the pause alone. */
     @Test
     void the_fault_that_a_seed_keeps_is_one_that_is_carried_out() throws Exception {

@@ -525,6 +525,9 @@ class SwarmTest {
         now[0] = 0;
         assertThat(run(late, (few + " --gate").split(" "))).isEqualTo(3);
         assertThat(late.out()).contains("budget: it ended before the gate did");
+        now[0] = 0;
+        assertThat(run(late, few.replace("runs=2", "runs=5").split(" "))).isEqualTo(3);
+        assertThat(late.out()).contains("budget: it ended before the floors were reached");
     }
 
     /** The lease is on n1 already, so only the variant that names n2 hands it over. */
@@ -712,7 +715,8 @@ class SwarmTest {
                 .contains(
                         "runs: 0 came to a verdict, 1 have to",
                         "faults: kill took effect 0 times, the floor is 1",
-                        "operations: 0 were acknowledged, 1 have to be");
+                        "operations: 0 were acknowledged, 1 have to be",
+                        "served: no run came to its end");
     }
 
     @Test

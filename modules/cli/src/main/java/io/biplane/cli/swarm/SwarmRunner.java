@@ -112,12 +112,13 @@ final class SwarmRunner {
                     new Watch(confirming(none, plan, folder, until), journal, console, startedAt);
             Leases leases =
                     makeRuns(plan, folder, threads, until - flags.reservedNanos(), cost, watch);
+            boolean isCut = environment.nanos().getAsLong() > until - flags.reservedNanos();
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
-            List<String> missed = missed(swarm, floors, isLate, watch);
+            List<String> missed = missed(swarm, floors, flags.isGate() ? isLate : isCut, watch);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId(), changes.ofFiles());
@@ -126,7 +127,7 @@ final class SwarmRunner {
                     cost.work(runs.size()),
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
-            ExitCode code = end(swarm, missed, folder, console, timings.words());
+            ExitCode code = end(swarm, files, missed, folder, console, timings.words());
             leave(journal, plan.orders(), swarm, code, isLate);
             boolean isBadFile = code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty();
             return isBadFile ? ExitCode.BAD_SCENARIO : code;
@@ -163,7 +164,7 @@ final class SwarmRunner {
                 asked, plan.order(), changes.arguments(), folder.path(), process, this::tell);
     }
 
-    /** @param isLate whether the budget has ended */
+    /** @param isLate whether the budget has ended; of a search, the part of it that is for runs */
     private List<String> missed(Swarm swarm, Optional<Floors> floors, boolean isLate, Watch watch) {
         List<String> missed =
                 new ArrayList<>(floors.map(some -> some.missed(swarm)).orElse(List.of()));
@@ -175,6 +176,8 @@ final class SwarmRunner {
         } else if (flags.isGate() && isLate) {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
+        } else if (isLate && !missed.isEmpty()) {
+            missed.add("budget: it ended before the floors were reached; give a longer --budget");
         } else if (flags.isGate()
                 && swarm.runs().stream().anyMatch(run -> run.run().isEmpty())) {
             missed.add("budget: it ended runs; give a longer --seed-budget, unless they hang");
@@ -391,12 +394,18 @@ final class SwarmRunner {
     }
 
     private ExitCode end(
-            Swarm swarm, List<String> missed, RunFolder folder, SwarmConsole console, String speed)
+            Swarm swarm,
+            List<ScenarioFile> files,
+            List<String> missed,
+            RunFolder folder,
+            SwarmConsole console,
+            String speed)
             throws IOException {
         ExitCode code =
                 SwarmCommand.code(swarm, missed, environment.interruption().isRequested());
         String verdict = SwarmCommand.word(code);
         SwarmFiles.write(swarm, verdict, missed, folder.path());
+        SwarmFiles.writeSources(swarm, files, folder.path());
         folder.log(environment.now().get(), verdict + ", " + speed);
         folder.complete(environment.now().get());
         Path page = folder.told(SwarmFiles.PAGE, true);

@@ -28,6 +28,7 @@ public final class Annotations {
                     (Found found) -> found.broken().kind())
             .thenComparingInt(found -> -found.details().size());
 
+    private final String file;
     private final Map<Broken, List<String>> all = new LinkedHashMap<>();
     /** How many runs had each bound: a variant may lack it, and a seed leave it out. */
     private final Map<Broken, Integer> judged = new LinkedHashMap<>();
@@ -73,7 +74,9 @@ public final class Annotations {
         }
     }
 
-    private Annotations() {}
+    private Annotations(String file) {
+        this.file = file;
+    }
 
     /** Those of the files of one command, which share what a code host shows. */
     public static final class OfFiles {
@@ -84,7 +87,7 @@ public final class Annotations {
         /** One for each expectation that a variant broke, and for what leaves it inconclusive. */
         public void add(RunResult result) {
             for (VariantResult variant : result.variants()) {
-                Annotations ofVariant = new Annotations();
+                Annotations ofVariant = new Annotations(result.header().file());
                 ofVariant.add(
                         variant.findings().checks(),
                         variant.findings().thresholds(),
@@ -101,11 +104,12 @@ public final class Annotations {
             variant.findings().checks().stream()
                     .filter(check -> check.outcome() == Outcome.UNKNOWN)
                     .forEach(check -> addUndecided(
-                            check.position(), which + check.name() + ": " + check.detail()));
+                            in(head.file(), check.position()),
+                            which + check.name() + ": " + check.detail()));
             variant.findings().thresholds().stream()
                     .filter(bound -> bound.outcome() == Outcome.UNKNOWN)
                     .forEach(bound -> addUndecided(
-                            bound.threshold().position(),
+                            in(head.file(), bound.threshold().position()),
                             which + bound.threshold().text() + ": " + bound.measured()));
             variant.findings().notes().forEach(note -> addUndecided(head, which + note));
         }
@@ -166,6 +170,11 @@ public final class Annotations {
         return new SourcePosition(file, 1, 1, "");
     }
 
+    /** What a flag has set is shown at the head of the file that it was set in. */
+    private static SourcePosition in(String file, SourcePosition position) {
+        return position.file().equals(SourcePosition.COMMAND_LINE) ? head(file) : position;
+    }
+
     private static String fileOf(String words, Swarm swarm) {
         return swarm.files().stream()
                 .filter(file -> (words + " ").contains(" of " + file.path() + " ")
@@ -176,7 +185,7 @@ public final class Annotations {
     }
 
     private static List<Found> found(Sweep sweep) {
-        Annotations ofSweep = new Annotations();
+        Annotations ofSweep = new Annotations(sweep.header().file());
         int runs = 0;
         for (SeedRun run : sweep.runs()) {
             String seed = "seed " + run.seed()
@@ -220,11 +229,12 @@ public final class Annotations {
         for (CheckResult check : checks) {
             if (check.outcome() == Outcome.BROKEN) {
                 own.putIfAbsent(
-                        new Broken(Kind.of(check), check.position(), check.name()), check.detail());
+                        new Broken(Kind.of(check), in(file, check.position()), check.name()),
+                        check.detail());
             }
         }
         thresholds.stream()
-                .map(Annotations::boundOf)
+                .map(this::boundOf)
                 .distinct()
                 .forEach(bound -> judged.merge(bound, 1, Integer::sum));
         for (ThresholdResult threshold : thresholds) {
@@ -235,10 +245,10 @@ public final class Annotations {
         own.forEach((broken, detail) -> add(broken, which + detail));
     }
 
-    private static Broken boundOf(ThresholdResult result) {
+    private Broken boundOf(ThresholdResult result) {
         return new Broken(
                 Kind.THRESHOLD,
-                result.threshold().position(),
+                in(file, result.threshold().position()),
                 result.threshold().text());
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.sweep.SweepFiles;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.Swarm;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -57,6 +58,22 @@ public final class SwarmFiles {
                 Path own = folder.resolve(folderOf(swarm, i));
                 Files.createDirectories(own);
                 SweepFiles.write(sweep, own);
+            }
+        }
+    }
+
+    /**
+     * Keeps each file's text beside its distributions, for a later comparison.
+     *
+     * @param files in the swarm's order
+     */
+    public static void writeSources(Swarm swarm, List<ScenarioFile> files, Path folder)
+            throws IOException {
+        for (int i = 0; i < files.size(); i++) {
+            Sweep sweep = swarm.sweep(swarm.files().get(i));
+            if (!sweep.runs().isEmpty()) {
+                Path own = Files.createDirectories(folder.resolve(folderOf(swarm, i)));
+                SweepFiles.writeSource(files.get(i).text(), sweep.header(), own);
             }
         }
     }

@@ -59,6 +59,22 @@ class AnnotationsTest {
                         "kv.errors = 0: broken with 4 of 4 runs");
     }
 
+    @Test
+    void when_aFlagHasSetWhatIsBroken_then_itStandsAtTheHeadOfTheFile() {
+        CheckResult set = new CheckResult(
+                "set",
+                CheckResult.Kind.ALWAYS,
+                Outcome.BROKEN,
+                "",
+                OptionalLong.empty(),
+                Optional.empty(),
+                "",
+                new SourcePosition("command line", 1, 3, ""));
+        assertThat(of(new Sweep(header("a.yaml"), "1", 1, List.of(broken(1, set)))))
+                .extracting(annotation -> annotation.position().file())
+                .containsOnly("a.yaml");
+    }
+
     /** Nine things that did not happen with most seeds must not hide one write that is lost. */
     @Test
     void when_stepsAndWhatDidNotHappenAreMoreFrequent_then_whatAlwaysHasToHoldIsFirst() {

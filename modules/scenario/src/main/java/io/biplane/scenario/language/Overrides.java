@@ -1,5 +1,7 @@
 package io.biplane.scenario.language;
 
+import io.biplane.scenario.source.SourcePosition;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -28,7 +30,7 @@ public record Overrides(OptionalLong seed, List<Setting> settings) {
     public record Setting(String path, String value, String flag) {
         /** Where it is, for messages: an annotation is in a test. */
         String place() {
-            return flag.startsWith("@") ? flag : "command line";
+            return flag.startsWith("@") ? flag : SourcePosition.COMMAND_LINE;
         }
     }
 

@@ -11,6 +11,9 @@ import java.util.Objects;
  * @param snippet the whole text of that line, without its end
  */
 public record SourcePosition(String file, int line, int column, String snippet) {
+    /** Stands for the file of what a flag has set. */
+    public static final String COMMAND_LINE = "command line";
+
     public SourcePosition {
         Objects.requireNonNull(file, "file");
         Objects.requireNonNull(snippet, "snippet");

@@ -38,6 +38,17 @@ public record Planting(Canary canary) implements Driver {
                 .or(() -> scenario.loads().stream().filter(Planting::isKnown).findFirst());
     }
 
+    /** A check that finds what is planted in that load, as a file would name it. */
+    public static Optional<String> finder(Scenario scenario) {
+        return load(scenario)
+                .map(load -> switch (load.workload().kind()) {
+                            case APPEND -> "serializable";
+                            case RECORDS -> "rows_consistent";
+                            default -> "no_lost_writes";
+                        }
+                        + "(" + load.name() + ")");
+    }
+
     /** Whether a check reads the history of such a load. */
     public static boolean isHistoryChecked(Scenario scenario) {
         return checked(scenario).isPresent();

@@ -47,6 +47,10 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                             + faults + (count == 0 ? ofMark(swarm) : ""));
                 }
             });
+            if (counts.isEmpty() && faults > 0) {
+                missed.add("faults: there is none to try; write one into a timeline, leave out"
+                        + " --faults, or give --floor faults=0");
+            }
             for (Swarm.File file : swarm.files()) {
                 missed.addAll(missed(swarm.only(file), file, counts));
             }
@@ -54,8 +58,11 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 int count = some.share().count();
                 if (count < sometimes) {
                     missed.add("sometimes: " + some.what() + " happened with "
-                            + (count == 0 ? "no seed" : count + " of " + sometimes + " seeds")
-                            + " of " + some.file().path());
+                            + (count == 0
+                                    ? "no seed"
+                                    : count + " of " + some.share().total() + " seeds")
+                            + " of " + some.file().path()
+                            + (count == 0 ? "" : " and has to with " + sometimes));
                 }
             }
             mechanisms.forEach((mechanism, least) -> {
@@ -197,8 +204,12 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     + share.count() + " of " + share.total() + " runs, it has to be in " + served
                     + "%; if the cluster needs more time, give the file a later horizon");
         } else if (served > 0 && share.total() == 0) {
-            missed.add("served: no run went on after its last fault; end the faults before the"
-                    + " horizon, by 'for' or 'heal', or give --floor served=0");
+            boolean hasEnded = swarm.runs().stream().anyMatch(SwarmRun::isReachKnown);
+            missed.add(
+                    hasEnded
+                            ? "served: no run went on after its last fault; end the faults before the"
+                                    + " horizon, by 'for' or 'heal', or give --floor served=0"
+                            : "served: no run came to its end");
         } else if (served > 0) {
             loaded.stream()
                     .filter(file -> served(swarm.only(file)).total() == 0)
@@ -208,7 +219,8 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         if (canaries) {
             swarm.canaries().stream()
                     .filter(canary -> canary.foundBy().isEmpty())
-                    .forEach(blind -> missed.add("canary: " + blind.words() + remedy(blind)));
+                    .forEach(
+                            blind -> missed.add("canary: " + blind.words() + remedy(blind, swarm)));
             loaded.stream()
                     .filter(file -> Planting.isOwnAndUnread(file.header().first()))
                     .forEach(
@@ -225,11 +237,14 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 .sum();
     }
 
-    private static String remedy(CanaryRun blind) {
+    private static String remedy(CanaryRun blind, Swarm swarm) {
         return switch (blind.canary()) {
             case HISTORY ->
-                "; let 'always' have a check of the load, such as no_lost_writes, or give"
-                        + " --floor canary=0";
+                "; let 'always' have a check of the load"
+                        + Planting.finder(swarm.file(blind.run()).header().first())
+                                .map(check -> ", such as " + check)
+                                .orElse("")
+                        + ", or give --floor canary=0";
             case INVARIANT -> "; this build's invariants do not see";
         };
     }
