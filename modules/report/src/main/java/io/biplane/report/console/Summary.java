@@ -31,6 +31,9 @@ public final class Summary {
     /** From this share of a machine on, requests wait for it. Our choice. */
     private static final double BUSY_SHARE = 0.5;
 
+    /** What happens within so long is one peak. Our choice: a column of the picture. */
+    private static final long PEAK_NANOS = 500_000_000L;
+
     /** By errors, then by the slowest answer. */
     private static final Comparator<List<OperationTotal>> BY_HARM = Comparator.comparingLong(
                     (List<OperationTotal> totals) ->
@@ -271,8 +274,7 @@ public final class Summary {
     }
 
     private static String peak(Series series) {
-        return series.points().stream()
-                .max(Comparator.comparingLong(Series.Point::count))
+        return series.peak(PEAK_NANOS)
                 .map(point ->
                         Rows.format("most at %s (%d)  ", Rows.time(point.atNanos()), point.count()))
                 .orElse("");

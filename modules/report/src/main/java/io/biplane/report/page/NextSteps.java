@@ -75,8 +75,11 @@ final class NextSteps {
                     "What has led to it, in words (in the folder of this page)",
                     "biplane explain .");
         } else {
+            boolean isBroken = result.variants().stream()
+                    .anyMatch(variant -> brokenAt(variant).findAny().isPresent());
+            String which = isBroken ? "when the first expectation broke" : "at its worst moment";
             command(
-                    "What was wrong at its worst moment, in words (in the folder of this page)",
+                    "What was wrong " + which + ", in words (in the folder of this page)",
                     "biplane explain . --at "
                             + seconds(Math.min(
                                     untilMillis,

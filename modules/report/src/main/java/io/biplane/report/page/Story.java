@@ -53,6 +53,9 @@ final class Story {
     private static final double FELT_FACTOR = 1.5;
 
     private final VariantResult variant;
+    /** Those to which something may be put down. */
+    private final List<FaultWindow> steps;
+
     private final List<Line> lines = new ArrayList<>();
     /** By load; empty names where there is one cluster. */
     private final Map<String, String> clusters = new TreeMap<>();
@@ -81,6 +84,7 @@ final class Story {
 
     private Story(VariantResult variant) {
         this.variant = variant;
+        this.steps = variant.changingSteps();
         variant.traffic()
                 .operations()
                 .forEach(total ->
@@ -111,6 +115,9 @@ final class Story {
                     step.label() + (step.lasting() ? lasted(step) : ""));
             demands(step);
             missed(step);
+            if (!steps.contains(step)) {
+                continue;
+            }
             felt(step);
             String counts = isAlone(step) ? counts(step) : "";
             if (!counts.isEmpty()) {
@@ -135,7 +142,6 @@ final class Story {
      * done at once and together the last speaks for all.
      */
     private boolean isAlone(FaultWindow step) {
-        List<FaultWindow> steps = variant.course().faults();
         boolean isFollowed = steps.subList(steps.indexOf(step) + 1, steps.size()).stream()
                 .anyMatch(other -> other.fromNanos() == step.fromNanos());
         return !isFollowed
@@ -219,7 +225,7 @@ final class Story {
 
     /** What is felt while several steps last is told of the last one that began. */
     private boolean isOfLaterStep(RawSample sample, FaultWindow step) {
-        return variant.course().faults().stream()
+        return steps.stream()
                 .anyMatch(other -> other.fromNanos() > step.fromNanos()
                         && sample.dueAtNanos() >= other.fromNanos() - BEFORE_STEP_NANOS
                         && sample.dueAtNanos() <= endOf(other) + BEFORE_STEP_NANOS
@@ -250,7 +256,7 @@ final class Story {
         long all = 0;
         for (Series series : variant.course().series()) {
             long count = series.points().stream()
-                    .filter(point -> point.atNanos() > step.fromNanos() && point.atNanos() <= until)
+                    .filter(point -> isOf(step, until, series, point))
                     .mapToLong(Series.Point::count)
                     .sum();
             all += count;
@@ -263,10 +269,22 @@ final class Story {
         return all < COUNTS_MIN ? "" : String.join(", ", words);
     }
 
+    /** Of steps that share a point's interval the earlier has it: a drain moves leases last. */
+    private boolean isOf(FaultWindow step, long untilNanos, Series series, Series.Point point) {
+        long fromNanos = point.atNanos() - series.bucketNanos();
+        return point.atNanos() > step.fromNanos()
+                && (point.atNanos() <= untilNanos || fromNanos < endOf(step))
+                && (fromNanos >= step.fromNanos()
+                        || steps.stream()
+                                .noneMatch(other -> other.fromNanos() < step.fromNanos()
+                                        && other.lasting()
+                                        && fromNanos < endOf(other)));
+    }
+
     private long nextAfter(FaultWindow step) {
-        return variant.course().faults().stream()
+        return steps.stream()
                 .mapToLong(FaultWindow::fromNanos)
-                .filter(from -> from > endOf(step))
+                .filter(from -> from >= endOf(step) && from > step.fromNanos())
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
@@ -422,7 +440,7 @@ final class Story {
      * told first.
      */
     static long begin(VariantResult variant, Silence silence) {
-        return variant.course().faults().stream()
+        return variant.changingSteps().stream()
                 .mapToLong(FaultWindow::fromNanos)
                 .filter(at ->
                         at >= silence.fromNanos() && at - silence.fromNanos() < BEFORE_STEP_NANOS)

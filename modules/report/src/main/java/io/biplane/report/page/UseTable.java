@@ -27,7 +27,8 @@ final class UseTable {
             cell(html, use.disk().most());
             html.raw("</tr>\n");
         }
-        html.raw("</table></div>\n");
+        html.raw("</table></div>\n<p>Shares of what each can do in a second. A disk whose syncs are"
+                + " slow or stand still is waited for, and is not busy.</p>\n");
     }
 
     private static void cell(Html html, double share) {

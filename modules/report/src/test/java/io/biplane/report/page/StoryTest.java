@@ -149,6 +149,51 @@ final class StoryTest {
                         "clients: kv: 1 operation does not end ok (1 unknown), the last at 7.100 s");
     }
 
+    /** A drain moves its leases in its last milliseconds, and the restart begins at once. */
+    @Test
+    void steps_that_follow_each_other_share_no_counts() {
+        Series moves = new Series(
+                "",
+                "lease_moves",
+                "Lease moves",
+                "",
+                10 * MS,
+                List.of(new Series.Point(7_010 * MS, 7), new Series.Point(7_500 * MS, 3)));
+        List<FaultWindow> steps =
+                List.of(step("a", "drain n2", 5_000, 7_009), step("b", "restart n2", 7_009, 9_000));
+
+        assertThat(story(steps, List.of(moves)))
+                .containsExactly(
+                        "timeline: drain n2, over after 2.01 s",
+                        "cluster: meanwhile: 7 lease moves",
+                        "timeline: restart n2, over after 1.99 s",
+                        "cluster: meanwhile: 3 lease moves");
+        assertThat(moves.peak(500 * MS)).contains(new Series.Point(7_010 * MS, 10));
+        assertThat(moves.peak(400 * MS)).contains(new Series.Point(7_010 * MS, 7));
+    }
+
+    @Test
+    void a_query_amid_a_fault_is_not_blamed_for_it() {
+        for (int i = 0; i < 190; i++) {
+            operation(i * 100L, i == 61 ? 40 : 2, RawSample.Ending.OK);
+        }
+        FaultWindow query = new FaultWindow(
+                "look",
+                new Action("sql", false, false, Subject.VIRTUAL_CLUSTER),
+                "sql in main: SELECT 1",
+                List.of(),
+                false,
+                6_100 * MS,
+                OptionalLong.of(6_101 * MS),
+                OptionalLong.empty());
+
+        assertThat(story(List.of(step("crash", "kill n2", 6_000, 9_000), query), List.of()))
+                .containsExactly(
+                        "timeline: kill n2, over after 3.00 s",
+                        "clients: kv: up to 40 ms for a read (before, 99 of 100 took less than 3.0 ms)",
+                        "timeline: sql in main: SELECT 1");
+    }
+
     /** A long step that hurts nobody is not to blame for what a short one does meanwhile. */
     @Test
     void what_is_felt_while_two_steps_last_is_told_of_the_later() {

@@ -85,11 +85,10 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /** The statements in a virtual cluster that began within a stretch, and do more than read. */
     List<Cause> changes(String virtualCluster, long from, long until) {
-        Pattern own = Pattern.compile(
-                " in " + Pattern.quote(virtualCluster) + ": (?!(?i)SELECT|SHOW|EXPLAIN)");
         return steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
-                        && own.matcher(step.label()).find()
+                        && step.label().contains(" in " + virtualCluster + ": ")
+                        && !step.onlyReads()
                         && from <= step.fromNanos()
                         && step.fromNanos() <= until)
                 .map(FaultWindows::cause)

@@ -2,6 +2,7 @@ package io.biplane.testbed.result;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * Something that was done to the simulated clusters from outside, as it happened.
@@ -28,6 +29,8 @@ public record FaultWindow(
         long fromNanos,
         OptionalLong untilNanos,
         OptionalLong healedNanos) {
+    private static final Pattern READING = Pattern.compile("[^:]*: (?i:SELECT|SHOW|EXPLAIN)");
+
     public FaultWindow {
         sides = sides.stream().map(List::copyOf).toList();
     }
@@ -88,6 +91,12 @@ public record FaultWindow(
     /** Whether it only names an instant. */
     public boolean isMark() {
         return action.verb().equals("mark");
+    }
+
+    /** Whether it is a statement that changes nothing. */
+    public boolean onlyReads() {
+        return action.subject() == Subject.VIRTUAL_CLUSTER
+                && READING.matcher(label).lookingAt();
     }
 
     /** Those of all sides, in their order. */

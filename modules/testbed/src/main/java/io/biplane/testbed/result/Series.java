@@ -1,6 +1,7 @@
 package io.biplane.testbed.result;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Counts over time that explain a latency: reconnects, cold caches, redirects, lease moves, flow
@@ -31,6 +32,27 @@ public record Series(
     /** The title, with the cluster before it where there are several. */
     public String label() {
         return cluster.isEmpty() ? title : cluster + ": " + title;
+    }
+
+    /**
+     * The first of the stretches of that length in which most happened: the end of its first
+     * interval, and the count in all of it. Empty without points.
+     */
+    public Optional<Point> peak(long nanos) {
+        Optional<Point> peak = Optional.empty();
+        long count = 0;
+        int behind = 0;
+        for (Point first : points) {
+            while (behind < points.size()
+                    && points.get(behind).atNanos() - first.atNanos() < nanos) {
+                count += points.get(behind++).count();
+            }
+            if (count > peak.map(Point::count).orElse(0L)) {
+                peak = Optional.of(new Point(first.atNanos(), count));
+            }
+            count -= first.count();
+        }
+        return peak;
     }
 
     /** Sum of all points. */

@@ -208,6 +208,13 @@ public record VariantResult(
         }
     }
 
+    /** The steps that clients may have felt: no mark, no query, and none without an effect. */
+    public List<FaultWindow> changingSteps() {
+        return findings.effective(course.faults()).stream()
+                .filter(step -> !step.isMark() && !step.onlyReads())
+                .toList();
+    }
+
     /** The errors of the loads of which a bound is broken. */
     public List<ErrorTotal> errorsBesideBounds() {
         return findings.thresholds().stream()
