@@ -152,7 +152,7 @@ public sealed interface WorkloadSpec {
     enum Kind {
         /** See {@link Kv}. */
         KV(
-                "single-row reads and upserts of random keys; operations read, write",
+                "single-row reads and upserts of random keys; operations read, write, span",
                 "read",
                 "write",
                 "span"),
@@ -164,7 +164,8 @@ public sealed interface WorkloadSpec {
         /** See {@link Records}. */
         RECORDS(
                 "rows that are inserted, updated and deleted, found by key, by span and by a secondary"
-                        + " index, in a table that may change meanwhile",
+                        + " index, in a table that may change meanwhile; operations read, scan, lookup,"
+                        + " insert, update, delete, replace, ddl",
                 "read",
                 "scan",
                 "lookup",

@@ -113,7 +113,7 @@ final class HistoryRecorder implements OperationRecorder {
         if (pending.wasSent()) {
             late.put(client.name(), new Late(client, pending, atNanos));
         } else {
-            neverSent(client, atNanos, pending, waited(pending, atNanos) + why + ", never sent");
+            neverSent(client, atNanos, pending, waited(pending, atNanos) + "never sent " + why);
         }
         String error = "no answer " + why + (pending.wasSent() ? "" : ", never sent");
         over(client, atNanos, pending, Samples.Outcome.UNANSWERED, error);

@@ -473,7 +473,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             return;
         }
         Pending pending = interrupted.get();
-        String lost = why + " connection to " + lostNode + " lost";
+        String lost =
+                why + " connection to " + lostNode + ("57014".equals(why) ? " closed" : " lost");
         boolean isAtRest = neverBegan || wasThinking;
         boolean hadNoEffect = pending.hadNoEffect(isAtRest);
         if (pending.isCounted() || isTooOld(pending)) {

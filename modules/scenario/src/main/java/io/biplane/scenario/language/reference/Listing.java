@@ -74,6 +74,9 @@ public final class Listing {
         for (LoadMetric metric : LoadMetric.values()) {
             rows.add(new Row("<load>." + metric.word(), metric.summary()));
         }
+        rows.add(new Row(
+                "<load>.<operation>.<metric>",
+                "the same of one kind of operation, as kv.write.p99"));
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row("count(<kind>)", "state changes of a kind, as count(kv.redirect)"));
         return rows;

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.expect;
 
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
@@ -55,21 +56,36 @@ record Doubts(
                 || samples.endsInOutage("", rest, thinkNanos())) {
             return Optional.of("the load ends amid an outage");
         }
-        // The window ends with the run, and the answer that ends its last outage comes in the
-        // grace.
+        // The window ends with the run, and its last outage goes on into the grace.
         return samples
                 .silences(operation(), new Samples.Window(window.fromNanos(), Long.MAX_VALUE))
                 .stream()
                 .filter(Silences.Silence::isOutage)
                 .filter(outage -> outage.fromNanos() < untilNanos && outage.untilNanos() > endNanos)
-                .filter(outage -> samples.acknowledged(
-                                operation(),
-                                new Samples.Window(outage.untilNanos(), Long.MAX_VALUE))
-                        > 0)
+                .filter(outage -> isAnswered(outage) || hasMetAllClients(outage))
                 .filter(outage -> !isAlike.test(outage.nanos()))
                 .map(outage -> "the run ends amid an outage of "
                         + Measure.text(Metric.Unit.DURATION, outage.nanos()))
                 .findFirst();
+    }
+
+    private boolean isAnswered(Silences.Silence outage) {
+        return samples.acknowledged(operation(), behind(outage.untilNanos())) > 0;
+    }
+
+    /** When nothing is due any more, one client that hangs makes a silence too. */
+    private boolean hasMetAllClients(Silences.Silence outage) {
+        // What those of a closed load wait for was due before the last answer to any.
+        long earlyNanos =
+                load.arrivals().model() == Arrivals.Model.CLOSED ? Silences.OUTAGE_NANOS_MIN : 0;
+        return outage.nanos() - thinkNanos() >= Silences.OUTAGE_NANOS_MIN
+                && samples.acknowledged("", behind(outage.fromNanos() + 1)) == 0
+                && samples.total("", behind(outage.fromNanos() - earlyNanos)).errors()
+                        >= load.clients();
+    }
+
+    private static Samples.Window behind(long fromNanos) {
+        return new Samples.Window(Math.max(0, fromNanos), Long.MAX_VALUE);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.expect;
 
 import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
@@ -120,7 +121,10 @@ public final class ThresholdEvaluator {
             measured = "no step has fired, so nothing came before one; a 'mark' would do";
         } else if (threshold.bound() instanceof Bound.TimesBefore times) {
             base = before(threshold, named.window());
-            if (base.isPresent() && base.getAsDouble() > 0) {
+            if (base.orElse(0) > 0 && windows.isBarelyLoaded(threshold.metric(), named.window())) {
+                measured = Measure.text(threshold.metric().unit(), value)
+                        + ", but the load runs for less than a second of that time";
+            } else if (base.isPresent() && base.getAsDouble() > 0) {
                 double ratio = value / base.getAsDouble();
                 compared = OptionalDouble.of(ratio);
                 outcome = held(times.comparison().holds(ratio, times.factor()));
@@ -164,14 +168,16 @@ public final class ThresholdEvaluator {
     }
 
     /** It is in doubt: the step that has left no time before it may be the one that does harm. */
-    private static ThresholdResult withoutCalm(
-            Threshold threshold, Windows.Named named, double value) {
+    private ThresholdResult withoutCalm(Threshold threshold, Windows.Named named, double value) {
         return new ThresholdResult(
                 threshold,
                 named.step(),
                 Outcome.UNKNOWN,
                 Measure.text(threshold.metric().unit(), value)
-                        + ", and nothing to compare with: the first step fired before the warm-up was over",
+                        + ", and nothing to compare with: the first step fired before "
+                        + (windows.beginsLate(threshold.metric())
+                                ? "the load began"
+                                : "the warm-up was over"),
                 OptionalDouble.empty(),
                 named.window().fromNanos(),
                 named.window().untilNanos(),
@@ -343,8 +349,10 @@ public final class ThresholdEvaluator {
             return OptionalDouble.empty();
         }
         if (metric instanceof Metric.OfEvents counted) {
-            return OptionalDouble.of(
-                    events.between(counted.stateChange(), window.fromNanos(), window.untilNanos()));
+            // A drain is over at the instant of that event, which is still its own.
+            long late = counted.stateChange().equals(Coverage.Word.DRAINED.stateChange()) ? 1 : 0;
+            return OptionalDouble.of(events.between(
+                    counted.stateChange(), window.fromNanos() + late, window.untilNanos() + late));
         }
         if (metric instanceof Metric.StepDuration) {
             return windows.faultsOf(named.step()).stream()

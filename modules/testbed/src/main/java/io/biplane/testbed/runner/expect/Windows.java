@@ -116,6 +116,21 @@ public final class Windows {
                 : window;
     }
 
+    /** Whether a load's count or rate is of a part of a window that is too short for a ratio. */
+    boolean isBarelyLoaded(Metric metric, Samples.Window window) {
+        Samples.Window loaded = loaded(metric, window);
+        return (metric.unit() == Metric.Unit.COUNT || metric.unit() == Metric.Unit.RATE)
+                && loaded.fromNanos() < loaded.untilNanos()
+                && !loadedIfAny(metric, window).equals(loaded);
+    }
+
+    /** Whether a metric's load begins only when the first step has fired. */
+    boolean beginsLate(Metric metric) {
+        return metric instanceof Metric.OfLoad ofLoad
+                && scenario.load(ofLoad.load()).orElseThrow().arrivals().fromNanos()
+                        >= Math.max(1, beforeAll(metric).untilNanos());
+    }
+
     static Samples.Window loadedIfAny(LoadSpec load, Samples.Window window) {
         Samples.Window loaded = loaded(load, window);
         return loaded.untilNanos() - loaded.fromNanos() >= RATE_NANOS_MIN ? loaded : window;
