@@ -170,8 +170,7 @@ public final class FailoverCommand implements Callable<Integer> {
             run(engine, header(failure.scenario(kind), runSeed), watch, watch::isOver);
             return watch.takeovers();
         };
-        // The other leases of a node end together, with its liveness or support; these each at a
-        // time of its own.
+        // A third as many keep the table's time; its docs say what that costs.
         int each = kind == LeaseKind.EXPIRATION ? LEASES_OF_A_NODE : 1;
         return begin(
                 failure.words() + ", " + kind.name().toLowerCase(Locale.ROOT),

@@ -10,7 +10,7 @@ import java.util.Locale;
 final class FailoverFiles {
     private static final String READING =
             "A line a phase: the shortest time on the left, the longest on the right, so that the middle "
-                    + "is the median. Times are since the node went. A bar in a phase's "
+                    + "is the median. Times are since the node went; of answers, how long they took. A bar in a phase's "
                     + "colour is what is published of it, a thin line its upper end.";
 
     private FailoverFiles() {}

@@ -132,13 +132,19 @@ public record Comparison(
         keys.addAll(second.entries().keySet());
         List<Difference> differences = new ArrayList<>();
         for (String key : keys) {
-            Optional<PastRun.Entry> one = Optional.ofNullable(first.entries().get(key));
-            Optional<PastRun.Entry> other = Optional.ofNullable(second.entries().get(key));
+            Optional<PastRun.Entry> one = entry(first, second, key);
+            Optional<PastRun.Entry> other = entry(second, first, key);
             if (!isSame(one, other)) {
                 differences.add(new Difference(one, other));
             }
         }
         return new OfVariant(first, second, differences, keys.size() - differences.size());
+    }
+
+    private static Optional<PastRun.Entry> entry(
+            PastRun.Variant own, PastRun.Variant other, String key) {
+        return Optional.ofNullable(own.entries().get(key))
+                .or(() -> other.entries().get(key).lacking());
     }
 
     /** What reads the same is the same: a microsecond in a p99 of seconds tells nothing. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param folder as it was named
  * @param kind what it is
  * @param name of the scenario
- * @param seeds the seed, or the seeds as they were typed
+ * @param seeds the seed, or the seeds as they were typed, and how many have finished unless all
  * @param build that ran it
  * @param replay what to type to see it again
  * @param verdict in capitals
@@ -80,7 +81,14 @@ public record PastRun(
      * @param outcome {@code held}, {@code broken}, {@code unknown}, or empty
      */
     public record Entry(
-            Topic topic, String name, String text, OptionalDouble value, String outcome) {}
+            Topic topic, String name, String text, OptionalDouble value, String outcome) {
+        /** What stands for it in a run that lacks it: a cause that is not told has not occurred. */
+        Optional<Entry> lacking() {
+            return topic == Topic.CAUSES
+                    ? Optional.of(new Entry(topic, name, "0", OptionalDouble.of(0), ""))
+                    : Optional.empty();
+        }
+    }
 
     /** Whether a folder holds anything that can be read here. */
     public static boolean isIn(Path folder) {
@@ -185,7 +193,7 @@ public record PastRun(
                 folder,
                 Kind.SWEEP,
                 json.text("name"),
-                json.text("seeds"),
+                json.text("seeds") + unfinished(json),
                 json.text("build"),
                 json.object("worst").text("replay"),
                 (json.text("verdict").isEmpty() ? json.object("worst") : json)
@@ -195,6 +203,11 @@ public record PastRun(
                 json.objects("variants").stream()
                         .map(variant -> statistics(variant, json))
                         .toList());
+    }
+
+    private static String unfinished(JsonTree sweep) {
+        long finished = sweep.whole("seeds_finished");
+        return finished < sweep.whole("seeds_wanted") ? " (" + finished + " finished)" : "";
     }
 
     /**

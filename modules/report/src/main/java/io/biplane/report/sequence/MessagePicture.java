@@ -108,7 +108,7 @@ public final class MessagePicture {
         int rows = (Math.min(INDEX_MAX, scenes.size()) + 1) / 2;
         for (int i = 0; i < Math.min(INDEX_MAX, scenes.size()); i++) {
             Scenes.Scene scene = scenes.get(i);
-            String words = (i + 1) + " · " + SvgNumber.seconds(scene.fromNanos(), 3) + " s · "
+            String words = (i + 1) + " · from " + SvgNumber.seconds(scene.fromNanos(), 3) + " s · "
                     + scene.title();
             Lettering lettering = Lettering.PLAIN.in("#0552b5");
             svg.link("scene-" + (i + 1));

@@ -83,6 +83,32 @@ class ComparisonTest {
         assertThat(comparison.variants().get(0).differences()).isEmpty();
     }
 
+    private PastRun written(String name, String file, String json) throws IOException {
+        Path own = Files.createDirectories(folder.resolve(name));
+        Files.writeString(own.resolve(file), json);
+        return PastRun.read(own);
+    }
+
+    @Test
+    void aCauseThatDidNotOccurIsZero() throws IOException {
+        PastRun first = run("a", 1, "0.1+a", "500000000", "held");
+        PastRun calm = written("b", "results.json", "{ \"variants\": [ { \"variant\": \"\" } ] }");
+
+        assertThat(ComparisonText.of(Comparison.of(first, calm), new Style(false, true)))
+                .anyMatch(line -> line.matches(" *reconnects +2 +0 +-100%.*"));
+    }
+
+    @Test
+    void seedsThatHaveNotFinishedAreTold() throws IOException {
+        String sweep = "{ \"seeds\": \"1..9\", \"seeds_finished\": %d, \"seeds_wanted\": 9 }";
+
+        assertThat(Comparison.of(
+                                written("a", "summary.json", sweep.formatted(9)),
+                                written("b", "summary.json", sweep.formatted(4)))
+                        .remarks())
+                .containsExactly("the seeds differ: 1..9 and 1..9 (4 finished)");
+    }
+
     @Test
     void seedsAreComparedWithAllTheirDigits() throws IOException {
         PastRun first = run("a", 9_007_199_254_740_993L, "0.1+a", "500000000", "held");
