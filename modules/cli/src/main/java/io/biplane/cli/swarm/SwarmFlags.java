@@ -96,7 +96,7 @@ final class SwarmFlags {
             paramLabel = "NAME=N",
             description =
                     "What has to be tried at least; without --gate the budget may end once it is: runs (default: all), faults that"
-                            + " took effect, of each kind in the files (1), sometimes: runs that see each (1), operations acknowledged (1), served:"
+                            + " took effect, of each kind in the files, which need one (1), sometimes: runs that see each (1), operations acknowledged (1), served:"
                             + " percent of runs in which every load was served after the last fault (100),"
                             + " canary: whether runs with a planted violation have to fail (1). A word of sometimes or a point of buggify: runs that reach it (0).")
     private Map<String, String> floors = new LinkedHashMap<>();

@@ -176,7 +176,7 @@ final class SwarmRunner {
         } else if (flags.isGate() && isLate) {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
-        } else if (isLate && !missed.isEmpty()) {
+        } else if (isLate && missed.stream().anyMatch(floor -> floor.startsWith("runs:"))) {
             missed.add("budget: it ended before the floors were reached; give a longer --budget");
         } else if (flags.isGate()
                 && swarm.runs().stream().anyMatch(run -> run.run().isEmpty())) {

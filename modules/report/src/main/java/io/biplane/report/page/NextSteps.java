@@ -11,6 +11,7 @@ import io.biplane.testbed.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -77,7 +78,8 @@ final class NextSteps {
         } else {
             boolean isBroken = result.variants().stream()
                     .anyMatch(variant -> brokenAt(variant).findAny().isPresent());
-            String which = isBroken ? "when the first expectation broke" : "at its worst moment";
+            String calm = worstOutage().isPresent() ? "at its worst moment" : "at its first step";
+            String which = isBroken ? "when the first expectation broke" : calm;
             command(
                     "What was wrong " + which + ", in words (in the folder of this page)",
                     "biplane explain . --at "
@@ -122,6 +124,15 @@ final class NextSteps {
         if (broken.isPresent()) {
             return broken;
         }
+        return worstOutage()
+                .map(silence -> OptionalLong.of(silence.fromNanos()))
+                .orElseGet(() -> result.variants().stream()
+                        .flatMap(variant -> variant.course().faults().stream())
+                        .mapToLong(fault -> fault.fromNanos())
+                        .min());
+    }
+
+    private Optional<Silence> worstOutage() {
         return result.variants().stream()
                 .flatMap(variant -> variant.traffic().operations().stream()
                         .map(total -> total.load())
@@ -129,12 +140,7 @@ final class NextSteps {
                         .flatMap(load -> ClientOutages.of(variant, load, "").stream())
                         .map(silence ->
                                 new Silence(Story.begin(variant, silence), silence.untilNanos())))
-                .max(Comparator.comparingLong(Silence::nanos))
-                .map(silence -> OptionalLong.of(silence.fromNanos()))
-                .orElseGet(() -> result.variants().stream()
-                        .flatMap(variant -> variant.course().faults().stream())
-                        .mapToLong(fault -> fault.fromNanos())
-                        .min());
+                .max(Comparator.comparingLong(Silence::nanos));
     }
 
     private static LongStream brokenAt(VariantResult variant) {

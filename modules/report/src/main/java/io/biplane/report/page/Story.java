@@ -134,7 +134,7 @@ final class Story {
         if (step.untilNanos().isPresent()) {
             return healed + ", over after " + length(endOf(step) - step.fromNanos());
         }
-        return healed.isEmpty() ? ", until the end" : healed + "; a node still starts at the end";
+        return healed.isEmpty() ? ", until the end" : healed + "; a node is not back by the end";
     }
 
     /**
@@ -273,7 +273,7 @@ final class Story {
     private boolean isOf(FaultWindow step, long untilNanos, Series series, Series.Point point) {
         long fromNanos = point.atNanos() - series.bucketNanos();
         return point.atNanos() > step.fromNanos()
-                && (point.atNanos() <= untilNanos || fromNanos < endOf(step))
+                && (point.atNanos() <= untilNanos || step.lasting() && fromNanos < endOf(step))
                 && (fromNanos >= step.fromNanos()
                         || steps.stream()
                                 .noneMatch(other -> other.fromNanos() < step.fromNanos()

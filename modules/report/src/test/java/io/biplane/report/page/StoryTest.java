@@ -96,7 +96,7 @@ final class StoryTest {
         assertThat(story(steps, List.of()))
                 .containsExactly(
                         "timeline: kill n2, healed after 100 ms, over after 4.00 s",
-                        "timeline: kill n2, healed after 100 ms; a node still starts at the end");
+                        "timeline: kill n2, healed after 100 ms; a node is not back by the end");
     }
 
     @Test
@@ -168,6 +168,13 @@ final class StoryTest {
                         "cluster: meanwhile: 7 lease moves",
                         "timeline: restart n2, over after 1.99 s",
                         "cluster: meanwhile: 3 lease moves");
+        Action transfer = new Action("transfer_lease", false, false, Subject.RANGE);
+        OptionalLong none = OptionalLong.empty();
+        FaultWindow moment = new FaultWindow(
+                "a", transfer, "transfer", List.of(), false, 7_001 * MS, none, none);
+        assertThat(story(List.of(moment, steps.get(1)), List.of(moves)))
+                .filteredOn(line -> line.contains("meanwhile"))
+                .containsExactly("cluster: meanwhile: 10 lease moves");
         assertThat(moves.peak(500 * MS)).contains(new Series.Point(7_010 * MS, 10));
         assertThat(moves.peak(400 * MS)).contains(new Series.Point(7_010 * MS, 7));
     }

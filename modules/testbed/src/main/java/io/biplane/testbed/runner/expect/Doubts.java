@@ -25,6 +25,9 @@ record Doubts(
         Samples samples,
         Samples.Window window,
         long endNanos) {
+    /** So many operations of an open load in a row are not those of a few clients. Our choice. */
+    private static final int IN_A_ROW = 5;
+
     /**
      * Empty when the verdict stands.
      *
@@ -76,12 +79,12 @@ record Doubts(
     /** When nothing is due any more, one client that hangs makes a silence too. */
     private boolean hasMetAllClients(Silences.Silence outage) {
         // What those of a closed load wait for was due before the last answer to any.
-        long earlyNanos =
-                load.arrivals().model() == Arrivals.Model.CLOSED ? Silences.OUTAGE_NANOS_MIN : 0;
+        boolean isClosed = load.arrivals().model() == Arrivals.Model.CLOSED;
+        long earlyNanos = isClosed ? Silences.OUTAGE_NANOS_MIN : 0;
         return outage.nanos() - thinkNanos() >= Silences.OUTAGE_NANOS_MIN
                 && samples.acknowledged("", behind(outage.fromNanos() + 1)) == 0
                 && samples.total("", behind(outage.fromNanos() - earlyNanos)).errors()
-                        >= load.clients();
+                        >= (isClosed ? load.clients() : Math.min(load.clients(), IN_A_ROW));
     }
 
     private static Samples.Window behind(long fromNanos) {
