@@ -30,6 +30,9 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
             IndexOutOfBoundsException.class,
             ArithmeticException.class);
 
+    /** Our choice: three lines of a terminal. */
+    private static final int WORDS_LENGTH_MAX = 240;
+
     /** @param folder where the messages are wanted, and a failure is told with mild draws */
     TrialResult run(Optional<Path> folder) {
         if (!Simulation.prepare()) {
@@ -56,8 +59,13 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                 "What happened, with every draw as mild as the failure allows");
         // A test that depends on more than its seed may hold by now.
         return told.result().isBroken()
-                ? told.result().with("\nof the whole seed  " + all)
+                ? told.result().with("\nof the whole seed  " + all + otherWords(whole, told))
                 : whole.result();
+    }
+
+    /** Milder draws may fail at the same line for another reason. */
+    private static String otherWords(Ended whole, Ended told) {
+        return whole.words().equals(told.words()) ? "" : "\nwhich fails with  " + whole.words();
     }
 
     /**
@@ -68,6 +76,15 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
     private record Ended(TrialResult result, long steps, List<Decision> draws) {
         MildestDraws.Outcome outcome() {
             return new MildestDraws.Outcome(result.kind(), steps, draws);
+        }
+
+        /** What its failure says, on one line. */
+        String words() {
+            String words = result.origin().map(Throwable::getMessage).orElse("");
+            String flat = words.strip().replaceAll("\\s+", " ");
+            return flat.length() > WORDS_LENGTH_MAX
+                    ? flat.substring(0, WORDS_LENGTH_MAX) + "…"
+                    : flat;
         }
     }
 

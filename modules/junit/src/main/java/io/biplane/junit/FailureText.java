@@ -3,6 +3,8 @@ package io.biplane.junit;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.shrink.Part;
 import io.biplane.report.page.StoryText;
+import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.observe.MessageText;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -14,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -108,8 +111,9 @@ final class FailureText {
         failed.run()
                 .ifPresent(run -> run.variants().forEach(variant -> {
                     String label = variant.variant().label();
-                    text.append("\n\nWhat happened").append(label.isEmpty() ? "" : ", " + label);
-                    List<String> story = StoryText.of(variant);
+                    List<String> story = story(variant);
+                    text.append(story.isEmpty() ? "" : "\n\nWhat happened");
+                    text.append(story.isEmpty() || label.isEmpty() ? "" : ", " + label);
                     int first = Math.max(0, story.size() - STORY_LINES_MAX);
                     text.append(first == 0 ? "" : "\n  … " + first + " lines are in the report");
                     story.subList(first, story.size())
@@ -125,5 +129,27 @@ final class FailureText {
                 .ifPresent(
                         run -> text.append("\n\nreport  ").append(folder.resolve("report.html")));
         return text.append("\n").toString();
+    }
+
+    /** Where nothing stands out and few operations are left, those are what happened. */
+    private static List<String> story(VariantResult variant) {
+        List<String> story = StoryText.of(variant);
+        List<HistoryEvent> history = variant.details().history();
+        return story.isEmpty() && history.size() <= STORY_LINES_MAX
+                ? history.stream().map(FailureText::line).toList()
+                : story;
+    }
+
+    private static String line(HistoryEvent event) {
+        return String.format(
+                        Locale.ROOT,
+                        "%9.6fs  process %d  %-6s  %s %s  %s",
+                        event.atNanos() / 1e9,
+                        event.process(),
+                        event.type().name().toLowerCase(Locale.ROOT),
+                        event.f(),
+                        MessageText.of(event.value()),
+                        event.error())
+                .stripTrailing();
     }
 }

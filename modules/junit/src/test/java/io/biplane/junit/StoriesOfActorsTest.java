@@ -138,6 +138,44 @@ class StoriesOfActorsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        void dropped() {
+            pay(bank -> simulation.network().add("drop", packet -> PacketVerdict.DROP));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void late() {
+            ActorRef<ActorRef<String>> bank = host("bank")
+                    .boot(services -> Behaviors.<ActorRef<String>>receiveMessage(customer -> {
+                        customer.tell("receipt");
+                        return Behaviors.same();
+                    }));
+            start(
+                    "shop",
+                    context -> context.ask(
+                            String.class, bank, SECOND, to -> to, (answer, failure) -> "over"));
+            simulation.network().delay(List.of("bank"), List.of("shop"), 2 * SECOND.toNanos());
+            clock.run("5s");
+            fail("no receipt");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void heartbeats() {
+            host("a")
+                    .boot(services -> Behaviors.<String>withTimers(timers -> {
+                        timers.startTimerAtFixedRate("beat", SECOND);
+                        return Behaviors.ignore();
+                    }));
+            pay(Host::kill);
+        }
+
+        @BiplaneTest(seeds = 1)
+        void otherReason() {
+            int customers = 1 + simulation.random("customers").nextInt(1_000_000);
+            clock.run("1s");
+            fail(customers == 1 ? "alone" : "in a crowd");
+        }
+
+        @BiplaneTest(seeds = 1)
         void jump() {
             pay(bank -> bank.clock().jump(7));
         }
@@ -188,6 +226,12 @@ class StoriesOfActorsTest {
                 "cutOff             | lost on the way to bank, with its connection: payment",
                 "damaged            | lost on the way to bank, by damage: payment",
                 "stopped            | lost on the way to shop, whose actor has stopped: receipt",
+                "cutOff             | held up on the way to bank: payment",
+                "dropped            | lost on the way to bank, by a rule: payment",
+                "late               | lost on the way to shop, whose ask is over: receipt",
+                "heartbeats         | lost on the way to bank, whose process has ended: payment",
+                "heartbeats         | … 1187 lines like these",
+                "otherReason        | which fails with  in a crowd",
                 "jump               | clock jumps, in ns: 7",
                 "signals            | hears of the end of /user/worker",
                 "signals            | receive timeout",

@@ -16,11 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -29,9 +29,6 @@ import java.util.regex.Pattern;
  * message. The same in every JVM.
  */
 public final class MessageLog implements TraceListener, AutoCloseable {
-    /** As many as fit on a screen. */
-    private static final int LAST_MAX = 40;
-
     /** Lines in the file, before the last ones; an actor that never rests would fill the disk. */
     private static final int FILE_MAX = 200_000;
 
@@ -44,8 +41,11 @@ public final class MessageLog implements TraceListener, AutoCloseable {
 
     private final BufferedWriter file;
     private final Deque<String> last = new ArrayDeque<>();
+    private final LastLines told = new LastLines();
     /** Lines so far. */
     private long count;
+    /** The message that was said to be lost last; the verdict on a dropped one follows that. */
+    private Optional<Object> lost = Optional.empty();
 
     /** Begins a file. */
     public MessageLog(Path path) {
@@ -63,16 +63,26 @@ public final class MessageLog implements TraceListener, AutoCloseable {
         } else if (event instanceof TraceEvent.Fault fault) {
             add(fault.atNanos(), fault.host(), (fault.kind() + " " + fault.detail()).strip());
         } else if (event instanceof TraceEvent.PacketVerdict packet && !packet.arrives()) {
+            heldUp(packet);
+        }
+        lost = Optional.empty();
+    }
+
+    /** TCP sends it again, unless it is dropped, or is a reset. */
+    private void heldUp(TraceEvent.PacketVerdict packet) {
+        if (!lost.equals(Optional.of(packet.message()))
+                && !MessageText.kind(packet.message()).equals("packet.lost")) {
             add(
                     packet.atNanos(),
                     packet.host(),
-                    "cannot reach " + packet.to() + ": " + text(packet.message()));
+                    "held up on the way to " + packet.to() + ": " + text(packet.message()));
         }
     }
 
     @Override
     public void onAside(long atNanos, String host, String what, Object subject) {
         add(atNanos, host, what + ": " + text(subject));
+        lost = Optional.ofNullable(subject).filter(dropped -> what.endsWith("by a rule"));
     }
 
     /** With the line that threw, or that has asked a library to assert. */
@@ -132,19 +142,16 @@ public final class MessageLog implements TraceListener, AutoCloseable {
             throw new UncheckedIOException(full);
         }
         count++;
+        told.add(line, where + " " + text);
         last.add(line);
-        if (last.size() > LAST_MAX) {
+        if (last.size() > LastLines.LINES_MAX) {
             last.remove();
         }
     }
 
     /** The last lines, and before them how many there were more. */
     public List<String> last() {
-        List<String> lines = new ArrayList<>(last);
-        if (count > last.size()) {
-            lines.add(0, "  … " + (count - last.size()) + " lines before");
-        }
-        return lines;
+        return told.lines();
     }
 
     @Override

@@ -67,10 +67,15 @@ public final class MildestDraws {
         return search.best.draws();
     }
 
+    /** Any long is an id as a rule: zeros would collide, and make a bug that no run has. */
+    private static boolean mayBeMilder(Decision draw) {
+        return draw.bound() != 0 && draw.value() != 0;
+    }
+
     /** All at once, else one after the other. */
     private void otherStreams() {
         List<String> streams = best.draws().stream()
-                .filter(draw -> draw.value() != 0)
+                .filter(MildestDraws::mayBeMilder)
                 .map(Decision::stream)
                 .filter(stream -> !stream.equals(own))
                 .distinct()
@@ -82,7 +87,9 @@ public final class MildestDraws {
 
     private boolean isFailingWithZeros(Predicate<String> streams) {
         return isFailing(best.draws().stream()
-                .map(draw -> streams.test(draw.stream()) ? with(draw, draw.index(), 0) : draw)
+                .map(draw -> streams.test(draw.stream()) && mayBeMilder(draw)
+                        ? with(draw, draw.index(), 0)
+                        : draw)
                 .toList());
     }
 
@@ -90,7 +97,7 @@ public final class MildestDraws {
     private void ownDraws() {
         for (int i = 0; i < best.draws().size(); i++) {
             Decision draw = best.draws().get(i);
-            if (draw.value() > 0 && draw.stream().equals(own) && !isFailing(i, 0)) {
+            if (mayBeMilder(draw) && draw.stream().equals(own) && !isFailing(i, 0)) {
                 halve(i);
             }
         }

@@ -59,6 +59,17 @@ class MildestDrawsTest {
     }
 
     @Test
+    void ids_do_not_become_the_same() {
+        assertThat(draws(streams -> {
+                    streams.stream("test").nextLong();
+                    streams.stream("ids").nextLong();
+                    streams.stream("ids").nextInt(1000);
+                    return "always";
+                }))
+                .matches("test -?[1-9]\\d+, ids -?[1-9]\\d+, ids 0");
+    }
+
+    @Test
     void a_stream_that_matters_keeps_its_draws() {
         assertThat(draws(MildestDrawsTest::network)).matches("test 0, disk 0, network [1-9]");
     }

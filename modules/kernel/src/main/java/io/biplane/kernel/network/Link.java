@@ -399,6 +399,12 @@ final class Link {
         trace(packet, reason, TraceEvent.PacketVerdict.NEVER, ~traceWord);
     }
 
+    /** A rule has dropped a message, which nobody sends again. */
+    void dropped(Packet packet, String reason) {
+        packet.lost("by a rule");
+        lost(packet, reason);
+    }
+
     private void trace(Packet packet, String verdict, long arrival, long word) {
         EventLoop loop = network.loop();
         loop.trace()

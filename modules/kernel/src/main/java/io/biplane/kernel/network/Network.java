@@ -442,7 +442,7 @@ public final class Network {
             return;
         }
         if (judgement.isDrop()) {
-            link.lost(packet, judgement.reason());
+            link.dropped(packet, judgement.reason());
             return;
         }
         Packet travelling = judgement.isCorrupt() ? new Packet.Damaged(packet) : packet;

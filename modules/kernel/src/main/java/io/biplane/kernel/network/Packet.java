@@ -21,6 +21,7 @@ public abstract class Packet extends SimEvent {
 
     private static final String PROCESS_OVER = "whose process has ended";
     static final String CONNECTION_OVER = "with its connection";
+    private static final String ASK_OVER = "whose ask is over";
 
     final Network network;
     final Peer from;
@@ -222,6 +223,8 @@ public abstract class Packet extends SimEvent {
                     lost("whose actor has stopped");
                 }
                 target.receive(receiver, message, sender);
+            } else {
+                lost(ASK_OVER);
             }
         }
     }
@@ -271,6 +274,8 @@ public abstract class Packet extends SimEvent {
             } else if (reply.arrives()) {
                 network.arrived(this);
                 asker.loop().ready(asker, () -> arrive.accept(outcome));
+            } else {
+                lost(ASK_OVER);
             }
         }
     }

@@ -11,7 +11,7 @@ package io.biplane.testbed.history;
  * @param node gateway node such as {@code n3}; empty before a connection
  * @param virtualCluster the virtual cluster addressed
  * @param load name of the load in the scenario
- * @param error SQLSTATE and message of fail and info; else empty
+ * @param error SQLSTATE and message of fail and info; of ok empty, unless its client had given up
  * @param dueAtNanos when an invocation was due, before {@code atNanos} if it had to wait; of a
  *     completion {@code atNanos}
  */

@@ -2,6 +2,7 @@ package io.biplane.testbed.observe;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.AdaptMessage;
+import akka.pattern.StatusReply;
 
 import io.biplane.kernel.trace.TraceNames;
 import io.biplane.testbed.detail.Message;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Any message on one line, the same in every JVM: no identity hash, no uid of an actor, no order of
@@ -30,6 +33,13 @@ public final class MessageText {
     private static final int ITEMS_MAX = 4;
     private static final int WORD_MAX = 60;
     private static final int LINE_MAX = 360;
+
+    /** Their texts may have the order of a hash table. */
+    private static final List<String> LIBRARIES = List.of("java.", "jdk.", "scala.", "akka.");
+
+    /** An identity hash, and the uid at the end of an actor's reference. */
+    private static final Pattern IDENTITY =
+            Pattern.compile("(?<=[\\w;])@[0-9a-f]{5,8}\\b(?![.\\w])|#-?\\d+(?=])");
 
     /** How records are written, looked up once a class. */
     private static final ClassValue<RecordForm> FORMS = new ClassValue<>() {
@@ -165,6 +175,7 @@ public final class MessageText {
                 || value instanceof Character
                 || value instanceof Enum<?>
                 || value instanceof CharSequence
+                || value instanceof UUID
                 || value.getClass().getName().startsWith("java.time.")) {
             word(value.toString());
         } else if (value instanceof byte[] bytes) {
@@ -183,11 +194,27 @@ public final class MessageText {
             value(entry.getValue(), depth + 1);
         } else if (value instanceof Record record) {
             record(record, depth);
+        } else {
+            other(value, depth);
+        }
+    }
+
+    private void other(Object value, int depth) {
+        if (value instanceof StatusReply<?> reply) {
+            line.append(reply.isSuccess() ? "Success(" : "Error(");
+            value(reply.isSuccess() ? reply.getValue() : reply.getError(), depth + 1);
+            line.append(')');
+        } else if (value instanceof Throwable thrown) {
+            word(kind(thrown) + ": " + withoutIdentities(String.valueOf(thrown.getMessage())));
         } else if (hasOwnText(value)) {
-            word(value.toString());
+            word(withoutIdentities(value.toString()));
         } else {
             line.append(kind(value));
         }
+    }
+
+    private static String withoutIdentities(String text) {
+        return IDENTITY.matcher(text).replaceAll("");
     }
 
     private void collection(Collection<?> items, int depth) {
@@ -247,11 +274,11 @@ public final class MessageText {
         line.append(')');
     }
 
-    /** Whether a class of ours has written a text; others may print an identity. */
+    /** Whether a class of ours or of a user's has written a text. */
     private static boolean hasOwnText(Object value) {
         try {
             Class<?> writer = value.getClass().getMethod("toString").getDeclaringClass();
-            return writer.getName().startsWith("io.biplane.");
+            return LIBRARIES.stream().noneMatch(writer.getName()::startsWith);
         } catch (NoSuchMethodException impossible) {
             return false;
         }

@@ -2,8 +2,11 @@ package io.biplane.testbed.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.pattern.StatusReply;
+
 import io.biplane.base.id.NodeId;
 
+import org.assertj.core.description.TextDescription;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /** A message's text is the same in every process, whatever it is made of. */
 final class MessageTextTest {
@@ -38,6 +42,17 @@ final class MessageTextTest {
                 .isEqualTo("MessageTextTest.Plain(number=1, word=a b, "
                         + "inner=MessageTextTest.Plain(number=2, word=c, inner=-))");
         assertThat(MessageText.kind(message)).isEqualTo("MessageTextTest.Plain");
+    }
+
+    @Test
+    void what_users_send_has_its_content() {
+        assertThat(MessageText.of(StatusReply.success(new UUID(1, 2))))
+                .isEqualTo("Success(00000000-0000-0001-0000-000000000002)");
+        assertThat(MessageText.of(
+                        StatusReply.error(new IllegalStateException("of " + new Object()))))
+                .isEqualTo("Error(IllegalStateException: of java.lang.Object)");
+        assertThat(MessageText.of(new TextDescription("of another package")))
+                .isEqualTo("of another package");
     }
 
     private enum Look {
