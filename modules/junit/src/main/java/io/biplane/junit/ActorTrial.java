@@ -11,6 +11,7 @@ import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.Injected;
 import io.biplane.junit.sim.RunningTest;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.testbed.observe.MessageText;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
         /** What its failure says, on one line. */
         String words() {
             String words = result.origin().map(Throwable::getMessage).orElse("");
-            String flat = words.strip().replaceAll("\\s+", " ");
+            String flat = MessageText.withoutIdentities(words).strip().replaceAll("\\s+", " ");
             return flat.length() > WORDS_LENGTH_MAX
                     ? flat.substring(0, WORDS_LENGTH_MAX) + "…"
                     : flat;

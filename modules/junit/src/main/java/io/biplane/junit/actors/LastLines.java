@@ -2,6 +2,8 @@ package io.biplane.junit.actors;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The end of a log, for a failure's message. Of a long row of lines that say nothing new only the
@@ -17,6 +19,8 @@ final class LastLines {
     private static final int LAST = 4;
 
     private final List<Entry> entries = new ArrayList<>();
+    /** What the latest row says. */
+    private final Set<String> row = new TreeSet<>();
     /** Lines that have made room. */
     private long before;
     /** How many of the latest lines have said nothing new. */
@@ -35,7 +39,16 @@ final class LastLines {
 
     /** @param what the line without its time; not empty */
     void add(String line, String what) {
-        repeated = entries.stream().anyMatch(entry -> entry.what().equals(what)) ? repeated + 1 : 0;
+        // What is left out is like a line at the row's beginning; anything else ends the row.
+        boolean isKnown = repeated < FIRST
+                ? entries.stream().anyMatch(entry -> entry.what().equals(what))
+                : row.contains(what);
+        repeated = isKnown ? repeated + 1 : 0;
+        if (isKnown) {
+            row.add(what);
+        } else {
+            row.clear();
+        }
         entries.add(new Entry(line, what, 1));
         // A single line is shorter than saying that it is left out.
         long between = repeated - FIRST - LAST;

@@ -2,6 +2,7 @@ package io.biplane.junit.actors;
 
 import akka.actor.ReceiveTimeout;
 import akka.actor.Terminated;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.actor.typed.internal.TimerSchedulerImpl;
 
@@ -122,7 +123,7 @@ public final class MessageLog implements TraceListener, AutoCloseable {
     /** Whether Akka speaks to itself. Its answers, such as {@code akka.Done}, are actors' own. */
     private static boolean isAkkas(Object message) {
         String type = message.getClass().getName();
-        return !(message instanceof AdaptMessage<?, ?>)
+        return !(message instanceof AdaptMessage<?, ?> || message instanceof ActorRef<?>)
                 && (type.startsWith("akka.actor.") || type.startsWith("akka.persistence."));
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Says why operations took long: picks the slowest of each phase and the one that stood through
@@ -85,9 +86,42 @@ public final class Explainer {
         List<Outage> outages = new ArrayList<>();
         byLoad.forEach((load, ofLoad) -> Silences.outages(ofLoad, endNanos)
                 .forEach(silence -> outages.add(new Outage(
-                        load, silence.fromNanos(), silence.untilNanos(), why(load, silence)))));
+                        load,
+                        silence.fromNanos(),
+                        silence.untilNanos(),
+                        withRefusals(why(load, silence), ofLoad, silence)))));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
         return outages;
+    }
+
+    /** One operation that hangs is the witness, also while all others are refused at once. */
+    private List<Cause> withRefusals(
+            List<Cause> chain, List<RawSample> ofLoad, Silences.Silence silence) {
+        if (chain.stream()
+                .anyMatch(cause ->
+                        cause.kind() == Cause.Kind.REFUSAL || cause.kind() == Cause.Kind.STEP)) {
+            return chain;
+        }
+        Predicate<RawSample> isWithin = sample -> sample.dueAtNanos() >= silence.fromNanos()
+                && sample.dueAtNanos() < silence.untilNanos();
+        List<RawSample> due = ofLoad.stream().filter(isWithin).toList();
+        Predicate<RawSample> isRefused = sample -> sample.ending() == RawSample.Ending.FAIL;
+        long refused = due.stream().filter(isRefused).count();
+        if (2 * refused <= due.size()) {
+            return chain;
+        }
+        return paths.stream()
+                .filter(path -> path.operation().load().equals(due.get(0).load())
+                        && isWithin.and(isRefused).test(path.operation()))
+                .findFirst()
+                .map(path -> Chains.inTurn(
+                        List.of(new Cause(
+                                Cause.Kind.REFUSAL,
+                                path.operation().doneAtNanos(),
+                                refused + " of " + due.size() + " operations were refused: "
+                                        + path.error())),
+                        chain))
+                .orElse(chain);
     }
 
     private List<Cause> why(String load, Silences.Silence silence) {

@@ -16,17 +16,19 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Any message on one line, the same in every JVM: no identity hash, no uid of an actor, no order of
  * a hash table. Records are written with their components; a type with a text of its own keeps
- * that.
+ * that, and with it the order in which it writes a set.
  */
 public final class MessageText {
     private static final int DEPTH_MAX = 7;
@@ -37,9 +39,10 @@ public final class MessageText {
     /** Their texts may have the order of a hash table. */
     private static final List<String> LIBRARIES = List.of("java.", "jdk.", "scala.", "akka.");
 
-    /** An identity hash, and the uid at the end of an actor's reference. */
+    /** The identity hash behind a class's name, the address of a lambda, the uid of an actor. */
     private static final Pattern IDENTITY =
-            Pattern.compile("(?<=[\\w;])@[0-9a-f]{5,8}\\b(?![.\\w])|#-?\\d+(?=])");
+            Pattern.compile("((?:[.$][A-Z0-9][\\w$]*;?|\\[[A-Z]))@[0-9a-f]{5,8}\\b"
+                    + "|(\\$\\$Lambda)[\\w$/]*(?:@[0-9a-f]+)?|(akka://[^\\s#]*)#-?\\d+");
 
     /** How records are written, looked up once a class. */
     private static final ClassValue<RecordForm> FORMS = new ClassValue<>() {
@@ -73,7 +76,8 @@ public final class MessageText {
 
         boolean hasOwnText(Record example) {
             if (ownText.isEmpty()) {
-                ownText = Optional.of(!example.toString().startsWith(compiled));
+                ownText = Optional.of(
+                        !MessageText.ownText(example, example::toString).startsWith(compiled));
             }
             return ownText.get();
         }
@@ -205,16 +209,26 @@ public final class MessageText {
             value(reply.isSuccess() ? reply.getValue() : reply.getError(), depth + 1);
             line.append(')');
         } else if (value instanceof Throwable thrown) {
-            word(kind(thrown) + ": " + withoutIdentities(String.valueOf(thrown.getMessage())));
+            word(kind(thrown) + ": " + withoutIdentities(ownText(thrown, thrown::getMessage)));
         } else if (hasOwnText(value)) {
-            word(withoutIdentities(value.toString()));
+            word(withoutIdentities(ownText(value, value::toString)));
         } else {
             line.append(kind(value));
         }
     }
 
-    private static String withoutIdentities(String text) {
-        return IDENTITY.matcher(text).replaceAll("");
+    /** A text without what differs from one JVM to the next, as far as that can be seen. */
+    public static String withoutIdentities(String text) {
+        return IDENTITY.matcher(text).replaceAll("$1$2$3");
+    }
+
+    /** A user's code must not end the run that it is told of. */
+    private static String ownText(Object value, Supplier<String> text) {
+        try {
+            return Objects.requireNonNullElse(text.get(), kind(value));
+        } catch (RuntimeException | StackOverflowError broken) {
+            return kind(value);
+        }
     }
 
     private void collection(Collection<?> items, int depth) {
@@ -255,7 +269,7 @@ public final class MessageText {
     private void record(Record record, int depth) {
         RecordForm form = FORMS.get(record.getClass());
         if (form.hasOwnText(record)) {
-            word(record.toString());
+            word(ownText(record, record::toString));
             return;
         }
         line.append(form.kind);

@@ -65,7 +65,16 @@ record CheckedHistory(List<Operation> operations, List<HistoryEvent> events) {
         OptionalLong atNanos = verdict.anomalies().stream()
                 .mapToLong(anomaly -> events.get((int) anomaly.lastEventIndex()).atNanos())
                 .findFirst();
-        return new Finding(outcome, verdict.summary(), atNanos).shownBy(witnesses(verdict));
+        String example = verdict.anomalies().stream()
+                .limit(1)
+                .map(Anomaly::subject)
+                .filter(subject -> !subject.isEmpty())
+                .map(subject -> ", such as " + subject)
+                .findFirst()
+                .orElse("");
+        return new Finding(outcome, verdict.summary(), atNanos)
+                .reworded(verdict.summary() + example)
+                .shownBy(witnesses(verdict));
     }
 
     /** Invocations of the operations in the first anomaly. */

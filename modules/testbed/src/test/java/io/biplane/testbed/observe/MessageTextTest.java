@@ -55,6 +55,29 @@ final class MessageTextTest {
                 .isEqualTo("of another package");
     }
 
+    private static final class Mail {
+        private final String text;
+
+        Mail(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text.strip();
+        }
+    }
+
+    @Test
+    void a_text_loses_its_identities_alone_and_may_be_broken() {
+        assertThat(MessageText.of(new Mail("[bob@facade #17] sku@12345")))
+                .isEqualTo("[bob@facade #17] sku@12345");
+        Runnable lambda = () -> {};
+        assertThat(MessageText.withoutIdentities(lambda + " Actor[akka://a/user#-12]"))
+                .endsWith("MessageTextTest$$Lambda Actor[akka://a/user]");
+        assertThat(MessageText.of(new Mail(null))).isEqualTo("MessageTextTest.Mail");
+    }
+
     private enum Look {
         INSTANCE
     }
