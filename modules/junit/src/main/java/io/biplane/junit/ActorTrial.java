@@ -60,13 +60,15 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                 "What happened, with every draw as mild as the failure allows");
         // A test that depends on more than its seed may hold by now.
         return told.result().isBroken()
-                ? told.result().with("\nof the whole seed  " + all + otherWords(whole, told))
+                ? told.result().with(otherWords(whole, told) + "\nof the whole seed  " + all)
                 : whole.result();
     }
 
     /** Milder draws may fail at the same line for another reason. */
     private static String otherWords(Ended whole, Ended told) {
-        return whole.words().equals(told.words()) ? "" : "\nwhich fails with  " + whole.words();
+        return whole.words().equals(told.words())
+                ? ""
+                : "\nthe whole seed fails with  " + whole.words();
     }
 
     /**

@@ -231,7 +231,7 @@ class StoriesOfActorsTest {
                 "late               | lost on the way to shop, whose ask is over: receipt",
                 "heartbeats         | lost on the way to bank, whose process has ended: payment",
                 "heartbeats         | … 1187 lines like these",
-                "otherReason        | which fails with  in a crowd",
+                "otherReason        | the whole seed fails with  in a crowd",
                 "jump               | clock jumps, in ns: 7",
                 "signals            | hears of the end of /user/worker",
                 "signals            | receive timeout",

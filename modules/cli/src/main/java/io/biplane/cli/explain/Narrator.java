@@ -103,7 +103,7 @@ public final class Narrator {
             case OK -> "";
             case FAIL -> " and failed";
             case INFO -> {
-                if (operation.doneAtNanos() > variant.trace().endedAtNanos()) {
+                if (operation.doneAtNanos() >= variant.trace().endedAtNanos()) {
                     yield " and had no answer by the run's end";
                 }
                 // The history may know what became of one that its client has given up.

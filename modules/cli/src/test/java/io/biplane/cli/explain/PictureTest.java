@@ -157,7 +157,7 @@ class PictureTest {
                 .matches("At 4\\.\\d+ s:");
         assertThat(session.out())
                 .contains(
-                        "power_off n1,n2,n3 goes on",
+                        "power_off n1,n2,n3 is healed since 2.200 s",
                         "nobody may serve main.kv/1",
                         "slowest of kv");
         Session json = session(losing);

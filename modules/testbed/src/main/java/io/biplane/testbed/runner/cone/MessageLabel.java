@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class MessageLabel {
     /** Records nested in the type that owns them say what a message carries. */
     private static final Pattern CARRIED = Pattern.compile(
-            "(?:\\bKvRequest|\\bBatchReply|\\bmessage=(?:RaftMessage|Outgoing))\\.([A-Z][A-Za-z]+)");
+            "(?:\\bKvRequest|\\bBatchReply|\\bmessage=(?:RaftMessage|Outgoing(?!\\.Raft\\b)))\\.([A-Z][A-Za-z]+)");
 
     private static final Pattern RANGE = Pattern.compile("\\brange=(r[0-9]+)\\b");
     private static final int CARRIED_MAX = 2;
