@@ -112,8 +112,10 @@ final class FailureText {
                 .ifPresent(run -> run.variants().forEach(variant -> {
                     String label = variant.variant().label();
                     List<String> story = story(variant);
-                    text.append(story.isEmpty() ? "" : "\n\nWhat happened");
-                    text.append(story.isEmpty() || label.isEmpty() ? "" : ", " + label);
+                    if (!story.isEmpty()) {
+                        text.append("\n\nWhat happened")
+                                .append(label.isEmpty() ? "" : ", " + label);
+                    }
                     int first = Math.max(0, story.size() - STORY_LINES_MAX);
                     text.append(first == 0 ? "" : "\n  … " + first + " lines are in the report");
                     story.subList(first, story.size())
@@ -146,7 +148,7 @@ final class FailureText {
                         "%9.6fs  process %d  %-6s  %s %s  %s",
                         event.atNanos() / 1e9,
                         event.process(),
-                        event.type().name().toLowerCase(Locale.ROOT),
+                        event.type().word(),
                         event.f(),
                         MessageText.of(event.value()),
                         event.error())

@@ -404,8 +404,7 @@ final class SwarmRunner {
         ExitCode code =
                 SwarmCommand.code(swarm, missed, environment.interruption().isRequested());
         String verdict = SwarmCommand.word(code);
-        SwarmFiles.write(swarm, verdict, missed, folder.path());
-        SwarmFiles.writeSources(swarm, files, folder.path());
+        SwarmFiles.write(swarm, files, verdict, missed, folder.path());
         folder.log(environment.now().get(), verdict + ", " + speed);
         folder.complete(environment.now().get());
         Path page = folder.told(SwarmFiles.PAGE, true);

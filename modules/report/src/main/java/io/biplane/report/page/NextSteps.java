@@ -63,7 +63,8 @@ final class NextSteps {
         }
     }
 
-    private void commandsOfTheMoment(String replay, long atNanos) {
+    private void commandsOfTheMoment(String replay, Moment moment) {
+        long atNanos = moment.atNanos();
         long endNanos = result.variants().stream()
                 .mapToLong(variant -> variant.trace().endedAtNanos())
                 .max()
@@ -76,12 +77,8 @@ final class NextSteps {
                     "What has led to it, in words (in the folder of this page)",
                     "biplane explain .");
         } else {
-            boolean isBroken = result.variants().stream()
-                    .anyMatch(variant -> brokenAt(variant).findAny().isPresent());
-            String calm = worstOutage().isPresent() ? "at its worst moment" : "at its first step";
-            String which = isBroken ? "when the first expectation broke" : calm;
             command(
-                    "What was wrong " + which + ", in words (in the folder of this page)",
+                    "What was wrong " + moment.words() + ", in words (in the folder of this page)",
                     "biplane explain . --at "
                             + seconds(Math.min(
                                     untilMillis,
@@ -118,18 +115,22 @@ final class NextSteps {
      * Where the first broken expectation was seen; else where the longest silence began; else the
      * first step.
      */
-    private OptionalLong moment() {
-        OptionalLong broken =
-                result.variants().stream().flatMapToLong(NextSteps::brokenAt).min();
-        if (broken.isPresent()) {
-            return broken;
-        }
-        return worstOutage()
-                .map(silence -> OptionalLong.of(silence.fromNanos()))
-                .orElseGet(() -> result.variants().stream()
-                        .flatMap(variant -> variant.course().faults().stream())
-                        .mapToLong(fault -> fault.fromNanos())
-                        .min());
+    private Optional<Moment> moment() {
+        LongStream broken = result.variants().stream().flatMapToLong(NextSteps::brokenAt);
+        LongStream steps = result.variants().stream()
+                .flatMap(variant -> variant.course().faults().stream())
+                .mapToLong(fault -> fault.fromNanos());
+        return first(broken, "when the first expectation broke")
+                .or(() -> worstOutage()
+                        .map(silence -> new Moment(silence.fromNanos(), "at its worst moment")))
+                .or(() -> first(steps, "at its first step"));
+    }
+
+    /** An instant to look at, and why that one. */
+    private record Moment(long atNanos, String words) {}
+
+    private static Optional<Moment> first(LongStream instants, String words) {
+        return instants.min().stream().mapToObj(at -> new Moment(at, words)).findFirst();
     }
 
     private Optional<Silence> worstOutage() {

@@ -36,10 +36,12 @@ public final class SwarmFiles {
     /**
      * Writes all files.
      *
+     * @param files in the swarm's order; their texts are kept for a later comparison
      * @param verdict of the whole, in one word
      * @param missed what it did not try enough of, in words
      */
-    public static void write(Swarm swarm, String verdict, List<String> missed, Path folder)
+    public static void write(
+            Swarm swarm, List<ScenarioFile> files, String verdict, List<String> missed, Path folder)
             throws IOException {
         StringBuilder lines = new StringBuilder();
         StringBuilder table = new StringBuilder(RunLines.HEADS);
@@ -58,21 +60,6 @@ public final class SwarmFiles {
                 Path own = folder.resolve(folderOf(swarm, i));
                 Files.createDirectories(own);
                 SweepFiles.write(sweep, own);
-            }
-        }
-    }
-
-    /**
-     * Keeps each file's text beside its distributions, for a later comparison.
-     *
-     * @param files in the swarm's order
-     */
-    public static void writeSources(Swarm swarm, List<ScenarioFile> files, Path folder)
-            throws IOException {
-        for (int i = 0; i < files.size(); i++) {
-            Sweep sweep = swarm.sweep(swarm.files().get(i));
-            if (!sweep.runs().isEmpty()) {
-                Path own = Files.createDirectories(folder.resolve(folderOf(swarm, i)));
                 SweepFiles.writeSource(files.get(i).text(), sweep.header(), own);
             }
         }
