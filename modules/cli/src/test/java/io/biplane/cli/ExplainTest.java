@@ -79,6 +79,16 @@ class ExplainTest {
         assertThat(killed.resolve("results.json")).content().containsPattern("healed_ns\" ?: 25");
     }
 
+    @Test
+    @Tag("slow")
+    void when_aNodeEndsItselfOverItsClock_then_theFaultIsHealedBeforeItIsBack() throws Exception {
+        String jump = "clock_jump: { node: n3, by: 5s }";
+        Path jumped = run("jumped", CUT.replace("pause: leaseholder(main.kv)", jump));
+        Session session = new Session();
+        session.run("explain", jumped.toString(), "--at", "3s");
+        assertThat(session.out()).contains(" is healed since 2.500 s").doesNotContain("goes on");
+    }
+
     /** Its clients are answered a moment later. */
     @Test
     void when_aReplayStopsInAnOutage_then_whoWaitsHasNoError() {

@@ -127,6 +127,24 @@ class ShrinkingTest {
                 .doesNotContain("biplane.only", "smallest");
     }
 
+    static class Calm {
+        @BiplaneTest(seeds = 1)
+        void test(SimClock clock) {
+            clock.run("1ms");
+            throw new AssertionError("whatever happens");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void where_nothing_stands_out_the_few_operations_are_told() {
+        assertThat(Launched.run(Calm.class, folder, "biplane.seed", "1", "biplane.only", "kv=1/1")
+                        .messages())
+                .singleElement()
+                .asString()
+                .containsPattern("What happened\\n.*process 0  invoke .*\\n.*process 0  ok ");
+    }
+
     /** Its one seed uses up its budget. */
     static class Hurried {
         @BiplaneTest(seeds = 1, budget = "1ms")

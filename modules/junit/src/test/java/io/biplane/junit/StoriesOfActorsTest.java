@@ -14,6 +14,7 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -246,5 +247,14 @@ class StoriesOfActorsTest {
                 .singleElement()
                 .asString()
                 .contains(told);
+    }
+
+    @Test
+    void what_a_rule_drops_is_not_told_as_held_up() {
+        assertThat(Launched.run(DiscoverySelectors.selectMethod(Cases.class, "dropped"), folder)
+                        .messages())
+                .singleElement()
+                .asString()
+                .doesNotContain("held up");
     }
 }
