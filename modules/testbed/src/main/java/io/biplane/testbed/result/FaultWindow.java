@@ -93,7 +93,7 @@ public record FaultWindow(
         return action.verb().equals("mark");
     }
 
-    /** Whether it is a statement that changes nothing. */
+    /** Whether it is a statement that begins as a query does, which is taken to change nothing. */
     public boolean onlyReads() {
         return action.subject() == Subject.VIRTUAL_CLUSTER
                 && READING.matcher(label).lookingAt();
