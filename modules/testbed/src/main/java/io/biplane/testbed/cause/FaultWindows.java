@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,6 +29,8 @@ record FaultWindows(List<FaultWindow> steps) {
     private static final long FIRST_TIMEOUT_NANOS = 1_000_000_000L;
 
     private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
+
+    private static final Pattern OF_VIRTUAL_CLUSTER = Pattern.compile("virtual-clusters/([^/]+)");
 
     private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
 
@@ -137,14 +140,34 @@ record FaultWindows(List<FaultWindow> steps) {
      */
     Optional<Cause> stuck(String host, String range, long from, long until, long nanosMin) {
         Stream<FaultWindow> stalls = naming(host, Subject.ACTOR)
-                .filter(step -> !step.label().contains("virtual-clusters"))
+                .filter(step -> !stallsServers(step))
                 .filter(step -> !step.label().contains("replica(")
                         || step.label().contains("replica(" + range + ")"))
                 .filter(step -> nanosWithin(step, from, until) >= nanosMin);
         return longest(stalls, from, until).map(FaultWindows::cause);
     }
 
-    private static long nanosWithin(FaultWindow step, long from, long until) {
+    /** Whether an actor of the SQL servers is stuck, which no replica and no lease needs. */
+    static boolean stallsServers(FaultWindow step) {
+        return step.action().subject() == Subject.ACTOR
+                && step.label().contains("virtual-clusters");
+    }
+
+    /**
+     * Whether it is an actor of a virtual cluster other than the system's and this one.
+     *
+     * @param server a virtual cluster, with or without its cluster's name; empty: not known
+     */
+    static boolean stallsAnother(FaultWindow step, String server) {
+        Matcher stalled = OF_VIRTUAL_CLUSTER.matcher(step.label());
+        return stallsServers(step)
+                && !server.isEmpty()
+                && stalled.find()
+                && !stalled.group(1).equals("system")
+                && !stalled.group(1).equals(server.substring(server.lastIndexOf('.') + 1));
+    }
+
+    static long nanosWithin(FaultWindow step, long from, long until) {
         return step.endNanos(until) - Math.max(from, step.fromNanos());
     }
 

@@ -34,7 +34,7 @@ final class LapseReasons {
     private final List<LeaseGap> gaps;
 
     LapseReasons(Troubles troubles, List<LeaseGap> gaps) {
-        this.troubles = troubles;
+        this.troubles = troubles.ofSteps(step -> !FaultWindows.stallsServers(step));
         this.gaps = gaps;
     }
 
@@ -76,9 +76,8 @@ final class LapseReasons {
         if (clock.isEmpty() && renewedLate(gap, 2).isPresent()) {
             return List.of(because(what, late.orElseThrow()));
         }
-        List<Cause> own = troubles.withStep(
-                clock.map(why -> because(what, why)).orElse(new Cause(Kind.LEASE, at, what)),
-                holder);
+        List<Cause> own = clock.map(why -> troubles.withStep(because(what, why), holder))
+                .orElseGet(() -> withOwnStep(gap, what));
         if (own.size() > 1) {
             return own;
         }
@@ -90,6 +89,14 @@ final class LapseReasons {
                     List<Trouble> missed = missed(gap, others);
                     return missed.isEmpty() ? own : unheard(gap, what, missed);
                 });
+    }
+
+    /** Of the steps that name the holder, one that can keep it from renewing comes first. */
+    private List<Cause> withOwnStep(LeaseGap gap, String what) {
+        Cause lapse = new Cause(Kind.LEASE, gap.fromNanos(), what);
+        List<Cause> grave = troubles.ofSteps(step -> step.action().delayNanos() >= RENEWAL_NANOS)
+                .withStep(lapse, gap.holder());
+        return grave.size() > 1 ? grave : troubles.withStep(lapse, gap.holder());
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds why a machine was waited for. Of several things that were wrong with it or the way to it,
@@ -44,7 +45,8 @@ final class MachineReasons {
         String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
-        Optional<Trouble> grave = grave(host, step, preferred);
+        Optional<Trouble> grave =
+                grave(host, step, preferred).filter(found -> !isWithinAStall(found, step));
         Optional<Losses.Stretch> own = troubles.loss(asking, host, from, until)
                 // It may have been sent before the stretch that is asked about.
                 .or(() -> troubles.lastLoss(asking, host, from)
@@ -59,7 +61,7 @@ final class MachineReasons {
         Optional<Trouble> slight = troubles.condition(host, step, preferred);
         Optional<List<Cause>> why = own.filter(lost -> isCutFirst)
                 .map(lost -> lostBetween(lost, host))
-                .or(() -> troubles.holdingUp(asking, host, step).map(List::of))
+                .or(() -> holdingUp(asking, host, step).map(List::of))
                 .or(() -> own.map(lost -> lostBetween(lost, host)));
         // Others of that machine's messages may be lost, too, and what it worked on wait for them.
         Optional<Losses.Stretch> other = troubles.loss(host, from, until);
@@ -75,7 +77,8 @@ final class MachineReasons {
                 usual, from, (isBusy ? waited(usual) : "requests took long on ") + host)));
         why.or(() -> other.map(lost -> lostBetween(lost, host)))
                 // A login may be refused, whatever else is done to its node meanwhile.
-                .or(() -> troubles.step(asking, host, usual == Kind.NETWORK, from, until)
+                .or(() -> feltIn(step)
+                        .step(asking, host, usual == Kind.NETWORK, from, until)
                         .filter(any -> usual != Kind.SESSION)
                         .map(List::of))
                 .ifPresent(chain::addAll);
@@ -91,6 +94,50 @@ final class MachineReasons {
         return troubles.graveCondition(host, step, Kind.PAUSE)
                 .filter(found -> found.kind() == Kind.PAUSE)
                 .or(() -> grave);
+    }
+
+    /** Pauses that take less than half of a wait are not its cause if a stall takes most. */
+    private boolean isWithinAStall(Trouble found, Step step) {
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        long pausedNanos = troubles.facts().conditions(found.host(), from, until).stream()
+                .filter(still -> still.kind() == Kind.PAUSE)
+                .mapToLong(still -> still.nanosWithin(from, until))
+                .sum();
+        return found.kind() == Kind.PAUSE
+                && step.part() != Part.PROCESSOR
+                && 2 * pausedNanos < step.nanos()
+                && stall(found.host(), step)
+                        .filter(stall ->
+                                2 * FaultWindows.nanosWithin(stall, from, until) > step.nanos())
+                        .isPresent();
+    }
+
+    /** A delay between two machines, or a stuck actor, that is enough to explain a wait. */
+    private Optional<Cause> holdingUp(String asking, String host, Step wait) {
+        Stream<FaultWindow> slow = troubles.timeline()
+                .between(asking, host)
+                .filter(step -> step.action().delayNanos() < FaultWindow.Action.STOPS);
+        return FaultWindows.gravest(
+                        Stream.concat(stall(host, wait).stream(), slow),
+                        wait.fromNanos(),
+                        wait.untilNanos())
+                .filter(step -> Troubles.isEnough(step.action().delayNanos(), wait))
+                .map(FaultWindows::cause);
+    }
+
+    private Optional<FaultWindow> stall(String host, Step wait) {
+        return FaultWindows.longest(
+                feltIn(wait).timeline().naming(host, FaultWindow.Subject.ACTOR),
+                wait.fromNanos(),
+                wait.untilNanos());
+    }
+
+    /** Without what is done to SQL servers, if a replica is waited for. */
+    private Troubles feltIn(Step wait) {
+        return troubles.isForReplica(wait)
+                ? troubles.ofSteps(step -> !FaultWindows.stallsServers(step))
+                : troubles;
     }
 
     /** The end of the process behind which a machine was starting for a second of a wait. */
@@ -112,7 +159,7 @@ final class MachineReasons {
         }
         Cause waited = new Cause(
                 usual, step.fromNanos(), "answers waited on their way back to " + step.about());
-        return troubles.holdingUp(step.host(), step.about(), step).map(why -> List.of(waited, why));
+        return holdingUp(step.host(), step.about(), step).map(why -> List.of(waited, why));
     }
 
     /** Whether it is known which part of the machine was waited for. */
@@ -130,7 +177,23 @@ final class MachineReasons {
         if (found.isOfServer()) {
             keepingDown(found, step).ifPresent(chain::add);
         }
+        if (found.kind() == Kind.PROCESSOR) {
+            lostCores(found.host(), step)
+                    .filter(lost -> !chain.contains(lost))
+                    .ifPresent(chain::add);
+        }
         return chain;
+    }
+
+    /** They make the queue for a core, though the processors may have been slow before. */
+    private Optional<Cause> lostCores(String host, Step step) {
+        return FaultWindows.gravest(
+                        troubles.timeline()
+                                .naming(host)
+                                .filter(fault -> fault.action().verb().equals("lose_cores")),
+                        step.fromNanos(),
+                        step.untilNanos())
+                .map(FaultWindows::cause);
     }
 
     /** No SQL server is started before each actor of the last one has stopped. */
@@ -237,7 +300,7 @@ final class MachineReasons {
                 .or(() -> troubles.loss(step.host(), follower, step.fromNanos(), step.untilNanos())
                         .filter(troubles::isCut)
                         .map(lost -> lostBetween(lost, step.host())))
-                .or(() -> troubles.holdingUp(step.host(), follower, step).map(List::of))
+                .or(() -> holdingUp(step.host(), follower, step).map(List::of))
                 .orElse(List.of());
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -64,8 +65,17 @@ public record Troubles(
         return new FaultWindows(steps);
     }
 
+    /** The SQL servers of other virtual clusters do nothing for a load. */
     Troubles seenBy(String asking) {
-        return new Troubles(facts, losses, steps, lanes, voters, Optional.of(asking));
+        String server = facts.addressOf(asking);
+        return new Troubles(facts, losses, steps, lanes, voters, Optional.of(asking))
+                .ofSteps(step -> !FaultWindows.stallsAnother(step, server));
+    }
+
+    /** The same with a part of the timeline. */
+    Troubles ofSteps(Predicate<FaultWindow> isKept) {
+        return new Troubles(
+                facts, losses, steps.stream().filter(isKept).toList(), lanes, voters, load);
     }
 
     /**
@@ -99,7 +109,7 @@ public record Troubles(
         return isEnough(Math.min(nanos, delayNanos(found)), step);
     }
 
-    private static boolean isEnough(long delayNanos, OperationPath.Step step) {
+    static boolean isEnough(long delayNanos, OperationPath.Step step) {
         return delayNanos >= step.nanos() * GRAVE_SHARE;
     }
 
@@ -120,13 +130,17 @@ public record Troubles(
 
     private List<Trouble> conditions(String host, OperationPath.Step step) {
         List<Trouble> all = conditions(host, step.fromNanos(), step.untilNanos());
-        boolean isOfReplica = switch (step.part()) {
+        all.removeIf(condition -> condition.isOfServer() && isForReplica(step));
+        return all;
+    }
+
+    /** Whether a replica is waited for, which needs no SQL server. */
+    boolean isForReplica(OperationPath.Step step) {
+        return switch (step.part()) {
             case EVALUATE, READ, SYNC, QUORUM -> true;
             case ASK -> nodes().contains(step.host());
             default -> false;
         };
-        all.removeIf(condition -> isOfReplica && condition.isOfServer());
-        return all;
     }
 
     /**
@@ -443,19 +457,6 @@ public record Troubles(
                         Subject.CLOCK,
                         Subject.RANGE);
         };
-    }
-
-    /** A delay between two machines, or a stuck actor, that is enough to explain a wait. */
-    Optional<Cause> holdingUp(String asking, String host, OperationPath.Step wait) {
-        Stream<FaultWindow> stuck = FaultWindows.longest(
-                timeline().naming(host, Subject.ACTOR), wait.fromNanos(), wait.untilNanos())
-                .stream();
-        Stream<FaultWindow> slow = timeline()
-                .between(asking, host)
-                .filter(step -> step.action().delayNanos() < Action.STOPS);
-        return FaultWindows.gravest(Stream.concat(stuck, slow), wait.fromNanos(), wait.untilNanos())
-                .filter(step -> isEnough(step.action().delayNanos(), wait))
-                .map(FaultWindows::cause);
     }
 
     /**
