@@ -112,6 +112,15 @@ class AkkaHidesNothingTest {
                     host.boot(services -> Behaviors.empty(), silent), clock, "seen all the same");
         }
 
+        @BiplaneTest(seeds = 1)
+        void scheduledBug(Simulation simulation, SimClock clock) {
+            ActorSystem<String> system = told(simulation, clock, Behaviors.empty());
+            system.scheduler()
+                    .scheduleOnce(
+                            SECOND, () -> new ArrayList<>().remove(0), system.executionContext());
+            clock.run("2s");
+        }
+
         private static void failsLater(ActorSystem<?> system, SimClock clock, String words) {
             system.scheduler().scheduleOnce(SECOND, () -> fail(words), system.executionContext());
             clock.run("2s");
@@ -486,6 +495,7 @@ class AkkaHidesNothingTest {
     @CsvSource({
         "atStop,     seen at the stop",
         "scheduled,  seen by the task",
+        "scheduledBug, IndexOutOfBoundsException",
         "unlogged,   seen all the same",
         "readJitter, SupervisorStrategy.restartWithBackoff: its jitter is real chance",
         "retryJitter, Patterns.retry: its jitter is real chance",

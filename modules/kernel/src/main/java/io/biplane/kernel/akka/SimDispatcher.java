@@ -33,6 +33,9 @@ import java.util.concurrent.TimeUnit;
  * cost counts per message.
  */
 final class SimDispatcher extends Dispatcher {
+    /** The source by which Akka logs what a task has thrown. Source: {@code TaskInvocation}. */
+    private static final String TASK_SOURCE = "TaskInvocation";
+
     private final LoopProcess process;
     private final EventLoop loop;
 
@@ -72,7 +75,7 @@ final class SimDispatcher extends Dispatcher {
             return;
         }
         if (envelope.message() instanceof Logging.Error error) {
-            process.errorLogged(error.cause());
+            process.errorLogged(error.cause(), TASK_SOURCE.equals(error.logSource()));
         }
         Outbox outbox = loop.outbox();
         if (outbox == null) {

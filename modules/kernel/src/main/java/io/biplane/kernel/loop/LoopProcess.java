@@ -100,6 +100,10 @@ public abstract class LoopProcess {
     /** An actor of this process failed; its supervision goes on as ever. */
     public abstract void actorFailed(String actor, Throwable cause);
 
-    /** Akka has caught something outside an actor's turn, in a scheduled task or at a stop. */
-    public void errorLogged(Throwable cause) {}
+    /**
+     * An error is on the event stream: Akka has caught it outside an actor's turn, or it is logged.
+     *
+     * @param isOfTask whether a scheduled task has thrown it, which has no supervisor
+     */
+    public void errorLogged(Throwable cause, boolean isOfTask) {}
 }

@@ -92,8 +92,9 @@ final class SimProcess extends Peer implements HostServices {
     }
 
     @Override
-    public void errorLogged(Throwable cause) {
-        if (FatalFailures.isAssertion(cause)) {
+    public void errorLogged(Throwable cause, boolean isOfTask) {
+        if (FatalFailures.isAssertion(cause)
+                || isOfTask && simulation.fatal().in(cause).isPresent()) {
             loop.fail(cause);
         } else if (cause instanceof SerializationCheckFailedException) {
             loop.fail(new InvariantViolation(
