@@ -146,6 +146,10 @@ public final class ScenarioFile {
         scenarioFile.noteWhatNoVariantJudges(readings);
         for (ReadContext ofVariant : readings) {
             scenarioFile.notes.addAll(ofVariant.notes());
+            // Who chooses a variant by a flag knows that the others do not run.
+            if (overrides.settings().isEmpty()) {
+                scenarioFile.notes.addAll(ofVariant.passedOver());
+            }
             for (Problem problem : ofVariant.problems()) {
                 if (!problems.contains(problem)) {
                     problems.add(comparedValue(problem));

@@ -19,6 +19,8 @@ final class QuietNotesTest {
             at: 1s, pause: n1                      | [5s, 6s]               | false |
             at: 1s, kill: n1, for: 1s              | [5s, 6s]               | false |
             at: 1s, kill: n1, for: 2s              | [5s, 6s]               | false | 6s
+            at: 9s, restart: n1                    | [5s, 12s]              | false | 12s
+            at: 6s, restart: n1                    | [5s, 12s]              | false |
             at: 7s, kill: n1                       | [5s, 6s]               | false |
             at: 1s, kill: n1                       | [2s, 12s], [13s, 14s]  | false |
             every: 1s, between: [1s, 15s], kill: any_node, for: 1s | [2s, 12s], [15s, 16s] | false | 16s
@@ -39,6 +41,23 @@ final class QuietNotesTest {
                 .hasSize(end == null ? 0 : 1)
                 .allMatch(note ->
                         note.contains("up to 4s to start") && note.contains("well at " + end));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8s, false", "9s, true"})
+    void a_fault_that_waits_beyond_its_time_is_noted(String length, boolean isCutOff)
+            throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 6s, pause: n1, for: %s }]
+                budget: { quiet: [[5s, 12s]] }
+                horizon: 20s
+                """.formatted(length);
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .singleElement()
+                .matches(note -> note.text().endsWith("is not over by the horizon") == isCutOff);
     }
 
     @Test

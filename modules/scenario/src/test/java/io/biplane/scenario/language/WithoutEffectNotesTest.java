@@ -94,6 +94,19 @@ final class WithoutEffectNotesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1sec, has no variant 'for=1sec'", "1s,"})
+    void so_is_a_bound_for_a_value_that_is_not_compared(String value, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 1s, id: a, isolate: n1, for: 3s }]
+                compare: { timeline.a.for: [1s] }
+                expect: { during a with for=%s: { duration: 5s }, overall with for=1s: { lease_expired: 0 } }
+                """.formatted(value), note);
+    }
+
+    @ParameterizedTest
     @CsvSource({"kill, no variant judges this", "drain,"})
     void so_is_a_bound_that_each_variant_leaves_out(String kept, String note) throws Exception {
         assertNoted("""

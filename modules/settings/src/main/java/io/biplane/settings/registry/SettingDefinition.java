@@ -19,10 +19,10 @@ public record SettingDefinition(
         implements Comparable<SettingDefinition> {
 
     /**
-     * Stores tell of themselves each minute; 15 s for the news to travel. Source: CockroachDB
-     * {@code minTimeUntilNodeDead}.
+     * No node counts as dead sooner. Stores tell of themselves each minute; 15 s for the news to
+     * travel. Source: CockroachDB {@code minTimeUntilNodeDead}.
      */
-    private static final long STORE_DEAD_NANOS_MIN = 75_000_000_000L;
+    public static final long STORE_DEAD_NANOS_MIN = 75_000_000_000L;
 
     /** Source: CockroachDB {@code minSnapshotRate}. */
     private static final long SNAPSHOT_RATE_MIN = 1L << 20;

@@ -10,6 +10,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -159,6 +160,12 @@ final class BudgetBinder {
 
     /** When the nodes of a step begin to start, if it takes them away between two windows. */
     private static OptionalLong startsAgainAt(TimelineStep step, long sinceNanos, Quiet next) {
+        if (step.verb() instanceof ProcessVerb.Restart
+                && step.trigger() instanceof StepTrigger.At at
+                && at.atNanos() >= sinceNanos
+                && at.atNanos() < next.untilNanos()) {
+            return OptionalLong.of(at.atNanos());
+        }
         boolean isDown = switch (step.verb().effect()) {
             case ENDS, DRAINS, DRAINS_AND_ENDS -> true;
             case NONE, PAUSES, RESUMES, BOOTS, REPLACES -> false;
@@ -182,7 +189,11 @@ final class BudgetBinder {
                     "the step can never begin: " + quiet + ", the horizon",
                     "let it fire before " + DurationText.print(window.fromNanos()));
         } else {
-            context.note(step.position(), quiet + ": the step waits until then");
+            boolean isCutOff = window.untilNanos() + step.forNanos().orElse(0) > horizonNanos;
+            context.note(
+                    step.position(),
+                    quiet + ": the step waits until then"
+                            + (isCutOff ? ", and is not over by the horizon" : ""));
         }
     }
 

@@ -178,7 +178,7 @@ final class ExpectBinder {
      */
     private boolean isOfKeyWithOneValue(String label) {
         String name = label.substring(0, Math.max(0, label.indexOf('=')));
-        boolean isOfOneKey = !label.matches(".*,.*=.*");
+        boolean isOfOneKey = !label.matches(".*(,| with ).*=.*");
         return isOfOneKey
                 && variants.stream()
                                 .flatMap(one -> one.choices().stream())
@@ -209,6 +209,7 @@ final class ExpectBinder {
         }
         if (isOfKeyWithOneValue(label)) {
             passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
+            known.context().passOver(position, label);
             return;
         }
         List<String> labels = variants.stream()

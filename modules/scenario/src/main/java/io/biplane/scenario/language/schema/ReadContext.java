@@ -22,6 +22,7 @@ public final class ReadContext {
     private long seed;
     private final List<Problem> problems = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private final List<Note> passedOver = new ArrayList<>();
     private final List<SourcePosition> leftOut = new ArrayList<>();
     private final Map<Problem, Long> horizonsNanos = new LinkedHashMap<>();
     private boolean hasChosen;
@@ -114,6 +115,17 @@ public final class ReadContext {
     /** Where those stand. */
     public List<SourcePosition> leftOut() {
         return List.copyOf(leftOut);
+    }
+
+    /** An expectation is for a value of a key of which {@code compare} has one other. */
+    public void passOver(SourcePosition expectation, String label) {
+        passedOver.add(new Note(
+                expectation, "this is not judged: 'compare' has no variant '" + label + "'"));
+    }
+
+    /** A note of each. */
+    public List<Note> passedOver() {
+        return List.copyOf(passedOver);
     }
 
     /** All notes so far, in order of noting. */

@@ -74,10 +74,37 @@ public final class Conflicts {
                         .noneMatch(quiet -> quiet.fromNanos() <= atNanos
                                 && quiet.untilNanos() > began.atNanos())
                 && scenario.timeline().stream()
+                        .noneMatch(other -> other != step && mayBringBack(other, step, atNanos))
+                && scenario.timeline().stream()
                         .filter(Conflicts::mayEndOthers)
                         .allMatch(other -> other.trigger() instanceof StepTrigger.At at
                                 && (at.atNanos() < began.atNanos() && isOverAtOnce(other.verb())
                                         || at.atNanos() > atNanos));
+    }
+
+    /** A step that ends a process for a time starts the next, whatever was done to the last. */
+    private static boolean mayBringBack(TimelineStep other, TimelineStep step, long byNanos) {
+        Effect effect = other.verb().effect();
+        if (other.forNanos().isEmpty()
+                || effect != Effect.ENDS && effect != Effect.DRAINS_AND_ENDS) {
+            return false;
+        }
+        boolean isInTime = !(other.trigger() instanceof StepTrigger.At)
+                || endNanos(other) <= byNanos
+                        && endNanos(other) > ((StepTrigger.At) step.trigger()).atNanos();
+        return isInTime
+                && !step.verb().outlivesProcess()
+                && targets(other)
+                        .anyMatch(one -> targets(step).anyMatch(its -> mayBeSame(one, its)));
+    }
+
+    private static Stream<Target> targets(TimelineStep step) {
+        return step.verb().sides().stream().flatMap(List::stream);
+    }
+
+    private static boolean mayBeSame(Target one, Target other) {
+        return !(one instanceof Target.Named named && other instanceof Target.Named second)
+                || named.node().equals(second.node());
     }
 
     /** Whether it does nothing to what comes later; of several nodes each waits for its turn. */

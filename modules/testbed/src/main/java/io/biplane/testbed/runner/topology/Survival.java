@@ -11,6 +11,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.testbed.cluster.ClusterConfig;
 
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class Survival {
             ClusterSpec spec = scenario.clusters().get(i);
             List<RangeDescriptor> ranges = List.of();
             for (TimelineStep step : scenario.timeline()) {
-                if (nodesLost(spec, step).isEmpty()) {
+                if (nodesLost(spec, step).isEmpty() || mayHaveMoved(spec, step)) {
                     continue;
                 }
                 ranges = ranges.isEmpty() ? clusters.get(i).ranges() : ranges;
@@ -53,6 +54,27 @@ public final class Survival {
             }
         }
         return notes;
+    }
+
+    /** Whether replicas may be elsewhere by then: nodes have joined, left, or counted as dead. */
+    private boolean mayHaveMoved(ClusterSpec spec, TimelineStep step) {
+        long atNanos = step.trigger() instanceof StepTrigger.At at
+                ? at.atNanos()
+                : scenario.horizonNanos();
+        boolean hasRoom = spec.founders().size() > spec.storage().replicationFactor();
+        for (TimelineStep other : scenario.timeline()) {
+            long sinceNanos =
+                    atNanos - (other.trigger() instanceof StepTrigger.At at ? at.atNanos() : 0);
+            boolean mayBeDead =
+                    (other.verb().facts().fault() || !nodesLost(spec, other).isEmpty())
+                            && Math.min(sinceNanos, other.forNanos().orElse(sinceNanos))
+                                    >= SettingDefinition.STORE_DEAD_NANOS_MIN;
+            if (other != step
+                    && (other.verb().changesMembers() && sinceNanos > 0 || hasRoom && mayBeDead)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private String text(ClusterSpec spec, Set<NodeId> lost, long dark, int ranges) {

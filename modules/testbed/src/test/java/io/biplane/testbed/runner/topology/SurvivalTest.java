@@ -58,6 +58,34 @@ class SurvivalTest {
         assertThat(notes).allMatch(note -> note.text().contains("no quorum"));
     }
 
+    /** Both steps take two replicas of a range as it begins. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes: 5 | kill: n1                                  | 80s | true
+            nodes: 5 | kill: n1                                  | 85s | false
+            nodes: 3 | kill: n1                                  | 85s | true
+            nodes: 4 | kill: n1 }, { at: 1s, decommission: n1    | 12s | false
+            nodes: 4 | kill: n1 }, { at: 20s, decommission: n1   | 12s | true
+            nodes: 3 | kill: n1 }, { at: 11s, power_off: n1, for: 1s | 20s | false
+            nodes: 3 | kill: n1 }, { at: 11s, power_off: n1, for: 10s | 20s | true
+            nodes: 3 | pause: n1 }, { at: 11s, kill: n1, for: 1s | 20s | false
+            nodes: 3 | isolate: n1 }, { at: 11s, kill: n1, for: 1s | 20s | true
+            """)
+    void when_replicasMayHaveMovedOrANodeIsBack_then_lintDoesNotSayThatAllIsLost(
+            String cluster, String first, String secondAt, boolean isNoted) throws Exception {
+        String text = FILE.formatted(cluster, first.replace("}, { at", "}\n  - { at"), "kill: n2")
+                .replace("at: 12s", "at: " + secondAt);
+
+        Scenario scenario = ScenarioFile.parse("lost.yaml", text + "horizon: 100s", Overrides.NONE)
+                .scenarios(1)
+                .get(0);
+
+        assertThat(new BiplaneEngine()
+                        .notes(scenario).stream()
+                                .anyMatch(note -> note.text().contains("no quorum")))
+                .isEqualTo(isNoted);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{ max_unavailable: 1 }", "{ quiet: [[3s, 20s]] }"})
     void when_aBudgetIsInBetween_then_nothingIsCertain(String budget) throws Exception {
