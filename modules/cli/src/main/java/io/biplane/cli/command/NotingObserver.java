@@ -61,6 +61,11 @@ record NotingObserver(RunObserver to, Timings timings, Checkpoints checkpoints)
     }
 
     @Override
+    public void stepHealed(long atNanos, FaultWindow window) {
+        to.stepHealed(atNanos, window);
+    }
+
+    @Override
     public void stepCompleted(FaultWindow window) {
         to.stepCompleted(window);
     }

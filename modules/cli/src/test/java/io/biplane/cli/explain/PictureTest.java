@@ -320,6 +320,15 @@ class PictureTest {
         assertThat(explained(run)).containsPattern("0\\.6\\d+s +✗✗✗ kv.max");
     }
 
+    /** It read as if dead nodes voted. */
+    @Test
+    void a_picture_that_reaches_the_recovery_marks_the_horizon() throws Exception {
+        String run = run(REAL, 0, "timeline: [{ at: 1s, kill: [n1, n2] }]\n");
+
+        assertThat(picture(REAL, run, "--follow", "range=main.kv/1"))
+                .containsSubsequence("kill n1,n2", "6.0000s  ─── horizon", "lease.acquired");
+    }
+
     @Test
     void a_client_is_followed_in_the_variants_that_have_it() throws Exception {
         String run = run(REAL, 0, "compare: { load.kv.clients: [1, 3] }\n");

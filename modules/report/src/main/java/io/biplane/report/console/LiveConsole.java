@@ -17,7 +17,9 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Prints a run while it goes on: header, rows, and the steps of the timeline between them. */
@@ -36,6 +38,9 @@ public final class LiveConsole implements RunObserver {
 
     /** How far each variant is that runs now, by label. */
     private final Map<String, Progress> progressByVariant = new TreeMap<>();
+
+    /** Steps whose healing is told, and whose nodes may not serve again yet. */
+    private final Set<String> healed = new TreeSet<>();
 
     /** How far one variant is; negative: it is being set up. */
     private record Progress(Scenario scenario, long atNanos) {
@@ -165,6 +170,7 @@ public final class LiveConsole implements RunObserver {
     @Override
     public void variantStarted(Scenario scenario) {
         rows = -1;
+        healed.clear();
         String label = scenario.variant().label();
         if (!label.isEmpty() && options.rows() && !options.json()) {
             line("");
@@ -214,11 +220,21 @@ public final class LiveConsole implements RunObserver {
     }
 
     @Override
+    public void stepHealed(long atNanos, FaultWindow window) {
+        if (window.lasting() && window.action().heals() && healed.add(window.step())) {
+            event(atNanos, "heal", window.label());
+        }
+    }
+
+    @Override
     public void stepCompleted(FaultWindow window) {
-        if (window.lasting() && window.untilNanos().isPresent()) {
+        boolean wasTold = healed.remove(window.step());
+        if (window.lasting()
+                && window.untilNanos().isPresent()
+                && (!wasTold || window.healedNanos().isPresent())) {
             event(
                     window.untilNanos().getAsLong(),
-                    window.action().heals() ? "heal" : "done",
+                    window.action().heals() && !wasTold ? "heal" : "done",
                     window.label());
         }
     }

@@ -134,6 +134,36 @@ class ConsoleTest {
         return operations;
     }
 
+    /** Nodes that a fault has ended serve again some seconds after it is lifted. */
+    @Test
+    void when_aFaultIsLifted_then_itsHealIsToldThenAndOnce() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        LiveConsole console = new LiveConsole(
+                new PrintStream(bytes, true, StandardCharsets.UTF_8),
+                new LiveConsole.Options(
+                        new Style(false, false), true, false, false, Optional.empty()));
+        FaultWindow open = fault(OptionalLong.empty());
+
+        console.stepHealed(12 * SECOND, open);
+        console.stepCompleted(fault(OptionalLong.of(12 * SECOND)));
+        console.stepHealed(15 * SECOND, open);
+        console.stepCompleted(new FaultWindow(
+                open.step(),
+                open.action(),
+                open.label(),
+                open.sides(),
+                true,
+                open.fromNanos(),
+                OptionalLong.of(18 * SECOND),
+                OptionalLong.of(15 * SECOND)));
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly(
+                        "--- 12.0s heal partition n1 | others ---",
+                        "--- 15.0s heal partition n1 | others ---",
+                        "--- 18.0s done partition n1 | others ---");
+    }
+
     private FaultWindow fault(OptionalLong until) {
         return new FaultWindow(
                 "cut",

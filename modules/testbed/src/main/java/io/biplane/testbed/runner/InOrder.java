@@ -104,6 +104,11 @@ public final class InOrder {
         }
 
         @Override
+        public void stepHealed(long atNanos, FaultWindow window) {
+            say(variant, to -> to.stepHealed(atNanos, window));
+        }
+
+        @Override
         public void stepCompleted(FaultWindow window) {
             say(variant, to -> to.stepCompleted(window));
         }

@@ -382,6 +382,9 @@ final class Timeline {
         @Override
         public void healed() {
             state.firing = state.firing.healedAt(sinceZeroNanos());
+            if (!isOver) {
+                observer.stepHealed(sinceZeroNanos(), window(state));
+            }
         }
 
         @Override

@@ -12,9 +12,9 @@ import io.biplane.testbed.result.Tick;
  * events, by one thread at a time. It must not change anything the run can see. Times are virtual.
  *
  * <p>Legal sequence: {@code runStarted (variantStarted simulationMade booted (tick | stepFired |
- * stepCompleted | note | change | operation)* simulated variantEnded)*}, variant after variant in
- * the header's order, also when they run at the same time; {@code progress} of any variant may come
- * in between.
+ * stepHealed | stepCompleted | note | change | operation)* simulated variantEnded)*}, variant after
+ * variant in the header's order, also when they run at the same time; {@code progress} of any
+ * variant may come in between.
  */
 public interface RunObserver {
     /** Nobody listens. */
@@ -40,6 +40,9 @@ public interface RunObserver {
 
     /** A step fired; its window is still open. */
     default void stepFired(FaultWindow window) {}
+
+    /** A step's fault is lifted; the step is complete when nodes that it has ended serve again. */
+    default void stepHealed(long atNanos, FaultWindow window) {}
 
     /** A lasting step is complete or was healed. */
     default void stepCompleted(FaultWindow window) {}

@@ -116,11 +116,17 @@ public final class ClusterHealth {
         if (!names.isEmpty()) {
             String first = String.join(", ", names.subList(0, Math.min(3, names.size())));
             String more = names.size() > 3 ? " and " + (names.size() - 3) + " more" : "";
-            String hint = lack.equals(UNDER_REPLICATED)
-                    ? " (a node that is gone is replaced after server.time_until_store_dead)"
-                    : "";
+            String hint = lack.equals(UNDER_REPLICATED) ? whyShort(cluster) : "";
             amiss.add(new Lack(lack, lack + ": " + first + more + hint));
         }
+    }
+
+    private static String whyShort(SimCluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.isRunning() && !node.isReady())
+                .findFirst()
+                .map(node -> " (" + node.name() + " is still starting)")
+                .orElse(" (a node that is gone is replaced after server.time_until_store_dead)");
     }
 
     /**

@@ -162,6 +162,11 @@ public final class CauseLog implements RunObserver, CauseListener {
         return run.map(made -> (int) made.simulation().causes().now()).orElse(0);
     }
 
+    /** The scenario's horizon, since zero. */
+    long horizonNanos() {
+        return run.orElseThrow().horizonNanos();
+    }
+
     /** Whether an instant, since zero, lies behind the scenario's horizon. */
     boolean isBehindHorizon(long atNanos) {
         return run.filter(made -> atNanos > made.horizonNanos()).isPresent();

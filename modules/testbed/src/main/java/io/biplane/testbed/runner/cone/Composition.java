@@ -13,9 +13,11 @@ import io.biplane.testbed.runner.cone.SpaceTime.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Makes a picture of what was read: chooses, names, and says what is left out. */
 final class Composition {
@@ -66,6 +68,7 @@ final class Composition {
                         .mapToLong(arrow -> arrow.way().sentAtNanos())
                         .min()
                         .orElse(ends.untilNanos()));
+        horizon(marks, arrows).ifPresent(marks::add);
         Steps steps = new Steps(read, from);
         marks.addAll(steps.marks());
         if (steps.leftOut() > 0) {
@@ -87,6 +90,26 @@ final class Composition {
                 marks,
                 new Gaps(read, arrows, marks).all(),
                 leftOut);
+    }
+
+    /** Behind it dead nodes come back though no step says so. */
+    private Optional<Mark> horizon(List<Mark> marks, List<Arrow> arrows) {
+        boolean isReached = LongStream.concat(
+                        marks.stream().mapToLong(Mark::atNanos),
+                        arrows.stream().mapToLong(arrow -> arrow.way().sentAtNanos()))
+                .anyMatch(log::isBehindHorizon);
+        boolean isInForce = log.steps().stream()
+                .anyMatch(step -> step.action().isFault()
+                        && (!step.lasting() || step.untilNanos().isEmpty()));
+        return isReached && isInForce
+                ? Optional.of(
+                        new Mark(
+                                log.horizonNanos(),
+                                SpaceTime.EVERYWHERE,
+                                Kind.STEP,
+                                "horizon: faults are healed after it",
+                                "the horizon: once operations have had their grace, all faults are healed for the final reads"))
+                : Optional.empty();
     }
 
     // ------------------------------------------------------------------ messages

@@ -29,6 +29,8 @@ import java.util.Set;
 
 /** Measures each threshold of a scenario in each window its scope means. */
 public final class ThresholdEvaluator {
+    private static final String IN_WARM_UP = "the warm-up was not over when the step fired";
+
     private static final Set<LoadMetric> OF_ERRORS =
             EnumSet.of(LoadMetric.ERRORS, LoadMetric.UNKNOWN, LoadMetric.AVAILABILITY);
 
@@ -72,9 +74,7 @@ public final class ThresholdEvaluator {
                         threshold,
                         "",
                         Outcome.UNKNOWN,
-                        windows.hasFired(threshold.scope().window())
-                                ? "its step left no time to measure"
-                                : "its step never happened",
+                        whyNoWindow(threshold.scope().window()),
                         OptionalDouble.empty(),
                         0,
                         0,
@@ -233,12 +233,19 @@ public final class ThresholdEvaluator {
                 .map(samples -> new Doubts(load, metric, samples, window, endNanos));
     }
 
+    private String whyNoWindow(Scope.Window scope) {
+        if (!windows.hasFired(scope)) {
+            return "its step never happened";
+        }
+        return scope instanceof Scope.Before ? IN_WARM_UP : "its step left no time to measure";
+    }
+
     private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
         if (window.fromNanos() < window.untilNanos()) {
             return "no operations";
         }
         return threshold.scope().window() instanceof Scope.Before
-                ? "the warm-up was not over when the step fired"
+                ? IN_WARM_UP
                 : "the steps left no time to measure";
     }
 

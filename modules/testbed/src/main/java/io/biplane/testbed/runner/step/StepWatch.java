@@ -24,6 +24,11 @@ public final class StepWatch implements RunObserver {
     }
 
     @Override
+    public void stepHealed(long atNanos, FaultWindow window) {
+        observer.stepHealed(atNanos, window);
+    }
+
+    @Override
     public void stepCompleted(FaultWindow window) {
         observer.stepCompleted(window);
     }
