@@ -10,9 +10,9 @@ import java.util.Optional;
 
 /**
  * Latency budgets per phase: a percentile of operations stays below a bound. Operations that failed
- * say nothing of latency. One of unknown outcome took at least as long as it was waited for, and
- * for ever if it never returned: were it left out, a system that lets slow operations time out
- * would look fast.
+ * within the bound say nothing of latency. One that failed later, or whose outcome is unknown, took
+ * at least as long as it was waited for, and for ever if it never returned: were it left out, a
+ * system that lets slow operations time out would look fast.
  */
 public final class LatencyChecker {
     /** As many as {@link Budget#perMillion} counts. */
@@ -65,7 +65,7 @@ public final class LatencyChecker {
 
         private boolean isAbout(Operation operation) {
             long at = operation.span().invokedAtNanos();
-            return operation.outcome() != EventType.FAIL
+            return (operation.outcome() != EventType.FAIL || nanos(operation) > nanosMax)
                     && at >= fromNanos
                     && at < untilNanos
                     && f.map(operation.f()::equals).orElse(true);

@@ -51,6 +51,11 @@ record LogOperation(
     static Optional<LogOperation> parse(Operation operation) throws ModelMismatchException {
         String f = operation.f();
         boolean assigns = f.equals("assign") || f.equals("subscribe");
+        if (f.equals("crash")) {
+            // The consumer that follows polls no key yet.
+            return Optional.of(new LogOperation(
+                    operation, true, List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()));
+        }
         if (!assigns && !f.equals("send") && !f.equals("poll") && !f.equals("txn")) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package io.biplane.checker.domain;
 
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.verdict.Verdict;
 
 import java.util.ArrayList;
@@ -125,7 +126,8 @@ public final class SetChecker {
                 String text = read.describe() + "\nshows " + name + " twice";
                 report.broken("duplicate", "element " + name, text, List.of(read));
             } else if (element.firstAdd.isEmpty()) {
-                String text = read.describe() + "\nshows " + name + ", which nobody added";
+                String text =
+                        read.describe() + "\nshows " + Visible.value(name) + ", which nobody added";
                 report.broken("unexpected", "element " + name, text, List.of(read));
             } else if (read.span().returnIndex() < element.added) {
                 Operation add = element.firstAdd.get();

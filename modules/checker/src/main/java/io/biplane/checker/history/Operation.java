@@ -39,6 +39,11 @@ public record Operation(
         return outcome != EventType.FAIL;
     }
 
+    /** Whether it is acknowledged with {@code false}, as a driver may tell of a refusal. */
+    public boolean isOkButFalse() {
+        return isOk() && Boolean.FALSE.equals(output) && !output.equals(input);
+    }
+
     /** Whether it had returned before {@code other} was invoked. */
     public boolean isBefore(Operation other) {
         return span.returnIndex < other.span.invokeIndex;
@@ -56,10 +61,10 @@ public record Operation(
                 new StringBuilder("process ").append(process).append(' ').append(f);
         boolean asksPlainly = input instanceof Nil;
         if (!asksPlainly) {
-            text.append(' ').append(input);
+            text.append(' ').append(Visible.value(input));
         }
         if (isOk() && (asksPlainly || !output.equals(input))) {
-            text.append(" -> ").append(output);
+            text.append(" -> ").append(Visible.value(output));
         }
         text.append(" (").append(outcome.word()).append(", ").append(time(span.invokedAtNanos));
         if (span.returnedAtNanos == Span.NEVER) {

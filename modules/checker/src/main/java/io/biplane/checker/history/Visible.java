@@ -1,5 +1,9 @@
 package io.biplane.checker.history;
 
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * Text of histories and files as it may be shown. What a terminal, a browser or an editor would
  * obey instead of showing it is spelled out as Java and JSON do, such as {@code \}{@code u001b}:
@@ -7,6 +11,8 @@ package io.biplane.checker.history;
  * direction of writing, halves of pairs, and the two that XML does not know.
  */
 public final class Visible {
+    private static final Pattern NO_TEXT = Pattern.compile("|-?\\d+(\\.\\d+)?|true|false|nil|null");
+
     private Visible() {}
 
     /** A text of one line: its line feeds are spelled out, too. */
@@ -17,6 +23,16 @@ public final class Visible {
     /** A text of several lines: line feeds stay. */
     public static String lines(String text) {
         return spelled(text, true);
+    }
+
+    /** A value of a history; a text that would read as something else stands in quotes. */
+    public static String value(Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(Visible::value).collect(Collectors.joining(", ", "[", "]"));
+        }
+        return value instanceof String text && NO_TEXT.matcher(text).matches()
+                ? '"' + text + '"'
+                : String.valueOf(value);
     }
 
     /** Whether a character (or half of a pair that stands alone) has to be spelled out. */

@@ -2,6 +2,7 @@ package io.biplane.checker.isolation;
 
 import io.biplane.checker.cycle.Graph;
 import io.biplane.checker.history.Nil;
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.order.CycleRule;
 import io.biplane.checker.order.VersionedKey;
 
@@ -252,8 +253,8 @@ final class ListAppend implements Inference {
             findings.add(
                     "unwritten-read",
                     list.key,
-                    () -> read.txn().label() + " read " + element + " from " + list.key
-                            + ", which nobody appended",
+                    () -> read.txn().label() + " read " + Visible.value(element) + " from "
+                            + list.key + ", which nobody appended",
                     read.txn());
         } else {
             findings.add(
@@ -447,7 +448,8 @@ final class ListAppend implements Inference {
                 && list.unseenWriters(this::happened).contains(to)
                 && ListKey.readersOfLast(versions, reads).contains(from);
         return isUnseen
-                ? from.label() + " read " + list.key + " without what " + to.label() + " appended"
+                ? from.label() + " read " + list.key + " without "
+                        + Visible.value(list.unseenOf(to)) + ", which " + to.label() + " appended"
                 : "";
     }
 }

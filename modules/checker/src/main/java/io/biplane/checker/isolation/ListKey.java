@@ -96,6 +96,15 @@ final class ListKey {
                 .toList();
     }
 
+    /** The first append of one of {@link #unseenWriters} that the longest read does not show. */
+    Object unseenOf(Txn writer) {
+        Set<Object> seen = new LinkedHashSet<>(order());
+        return appends.keySet().stream()
+                .filter(element -> appends.get(element).txn() == writer && !seen.contains(element))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /**
      * The reads that count and are beginnings of the order; none of what the reader wrote itself.
      */

@@ -2,6 +2,7 @@ package io.biplane.checker.isolation;
 
 import io.biplane.checker.cycle.Graph;
 import io.biplane.checker.history.Nil;
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.order.CycleRule;
 import io.biplane.checker.order.Guarantee;
 import io.biplane.checker.order.VersionedKey;
@@ -191,7 +192,7 @@ final class RwRegister implements Inference {
     }
 
     private static String what(RegisterKey register, RegisterKey.Read read) {
-        return read.txn().label() + " read " + read.seen() + " from " + register.key;
+        return read.txn().label() + " read " + Visible.value(read.seen()) + " from " + register.key;
     }
 
     private void checkLostUpdates(RegisterKey register) {

@@ -1,6 +1,7 @@
 package io.biplane.checker.linear;
 
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.model.ModelMismatchException;
 import io.biplane.checker.model.RegisterModel;
 import io.biplane.checker.model.RegisterModel.Call;
@@ -139,8 +140,8 @@ final class Zones {
             Cluster cluster = clusters.get(access.value);
             if (cluster.write.isEmpty()) {
                 return Optional.of(new Conflict(
-                        "nobody wrote " + access.value + ", which " + access.operation.describe()
-                                + " saw",
+                        "nobody wrote " + Visible.value(access.value) + ", which "
+                                + access.operation.describe() + " saw",
                         List.of(access.operation)));
             }
             Access write = cluster.write.get();

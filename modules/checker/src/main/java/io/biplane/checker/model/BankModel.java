@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * Source: Jepsen's bank workload, asked for more than its total.
  */
 public final class BankModel implements Model<BankModel.Balances> {
+    /** Names of reads; the last is that of the read with which a run's history ends. */
+    public static final List<String> READS = List.of("read", "balance", "read-final");
+
     /**
      * An account: its balance, or, while that is not known, what was added and the least of that.
      */
@@ -256,7 +259,7 @@ public final class BankModel implements Model<BankModel.Balances> {
 
     /** What a read gave; nothing if nobody knows. */
     public Map<Object, BigInteger> seen(Operation operation) throws ModelMismatchException {
-        if (!operation.f().equals("read") && !operation.f().equals("balance")) {
+        if (!READS.contains(operation.f())) {
             throw mismatch(operation, "transfer, read or balance");
         }
         if (!isWhole(operation) && !(operation.input() instanceof List<?>)) {

@@ -43,6 +43,9 @@ public final class MutexModel implements Model<MutexModel.State> {
 
     @Override
     public Transition<State> bind(Operation operation) throws ModelMismatchException {
+        if (operation.isOkButFalse()) {
+            throw new ModelMismatchException(name(), operation, "the type fail, if it was refused");
+        }
         return switch (operation.f()) {
             case "acquire" -> from(State.FREE, State.HELD);
             case "release" -> from(State.HELD, State.FREE);

@@ -162,6 +162,9 @@ public final class RegisterModel implements Model<Object> {
     }
 
     private Call compareAndSet(Operation operation) throws ModelMismatchException {
+        if (operation.isOkButFalse()) {
+            throw mismatch(operation, "the type fail, if it has not set the value");
+        }
         if (operation.input() instanceof List<?> list) {
             List<?> pair = list;
             if (isKeyed && list.size() == 3) {

@@ -226,7 +226,7 @@ public final class Checkers {
                         List.of(),
                         (operations, settings) -> BankChecker.check(
                                 operations,
-                                List.of("read", "balance"),
+                                BankModel.READS,
                                 new BankChecker.Rules(
                                         settings.bank().accounts(),
                                         settings.bank().total(),

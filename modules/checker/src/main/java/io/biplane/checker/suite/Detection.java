@@ -3,6 +3,7 @@ package io.biplane.checker.suite;
 import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.history.Whole;
+import io.biplane.checker.model.BankModel;
 
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.TreeSet;
 
 /** Which checker a history is plainly meant for, by the names and values of its operations. */
 public final class Detection {
+    /** With this read the history of a run's load ends. */
+    private static final String FINAL_READ = "read-final";
+
     private Detection() {}
 
     /**
@@ -25,7 +29,7 @@ public final class Detection {
             return Optional.empty();
         }
         // A name says nothing where there is only one kind of operation.
-        if (isAmong(names, "txn", "")) {
+        if (isAmong(names, "txn", "", FINAL_READ)) {
             return transactions(operations);
         }
         if (isAmong(names, "read", "write") && areWrittenTogether(operations)) {
@@ -37,7 +41,8 @@ public final class Detection {
         if (isAmong(names, "add", "read") && names.contains("add")) {
             return added(operations).flatMap(name -> ofWholeReads(name, operations));
         }
-        if (names.contains("transfer") && isAmong(names, "transfer", "read", "balance")) {
+        if (names.contains("transfer")
+                && isAmong(names, "transfer", "read", "balance", FINAL_READ)) {
             return ofWholeReads("bank", operations);
         }
         if (isAmong(names, "read", "balance") && areObjects(operations)) {
@@ -69,7 +74,7 @@ public final class Detection {
     /** A checker that takes each read for one of everything; none if a read says what it wants. */
     private static Optional<String> ofWholeReads(String name, List<Operation> operations) {
         boolean isPartial = operations.stream()
-                .filter(read -> read.f().equals("read") || read.f().equals("balance"))
+                .filter(read -> BankModel.READS.contains(read.f()))
                 .anyMatch(read -> read.input() instanceof List<?> wanted && !wanted.isEmpty());
         return isPartial ? Optional.empty() : Optional.of(name);
     }

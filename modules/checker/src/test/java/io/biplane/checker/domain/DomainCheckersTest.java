@@ -346,8 +346,14 @@ class DomainCheckersTest {
     void operations_that_time_out_do_not_make_a_system_fast() throws Exception {
         List<Operation> operations = operations(
                 "0 x 0 0 0 1 ok / 1 x 0 0 2 90 info / 2 x 0 0 3 99 fail / 3 y 0 0 4 80 ok");
-        expect(latency(operations, 0, 50, 1000, 89), VALID);
-        expect(latency(operations, 0, 50, 1000, 87), "over-budget");
+        List<Operation> unknown = operations.subList(0, 2);
+        expect(latency(unknown, 0, 50, 1000, 89), VALID);
+        expect(latency(unknown, 0, 50, 1000, 87), "over-budget");
+        expect(latency(operations, 0, 50, 1000, 96), VALID);
+        expect(latency(operations, 0, 50, 1000, 95), "over-budget");
+        List<Operation> refused =
+                operations("0 x 0 0 0 1 fail / 0 x 0 0 2 3 fail / 1 x 0 0 2 90 ok");
+        expect(latency(refused, 0, 50, 500, 5), "over-budget");
         LatencyChecker.Budget onlyX = new LatencyChecker.Budget(
                 "x", Optional.of("y"), 0, 50_000_000, LatencyChecker.ALL, 76_000_000);
         expect(LatencyChecker.check(operations, List.of(onlyX)), VALID);

@@ -269,13 +269,13 @@ final class Naive {
         long counted = 0;
         long quick = 0;
         for (Operation operation : operations) {
-            if (!operation.isPossible()) {
-                continue;
-            }
-            counted++;
             long end = operation.span().returnedAtNanos();
             boolean isQuick = end != Operation.Span.NEVER
                     && end - operation.span().invokedAtNanos() <= nanosMax;
+            if (isQuick && !operation.isPossible()) {
+                continue;
+            }
+            counted++;
             quick += isQuick ? 1 : 0;
         }
         return quick * 1_000_000 >= counted * perMillion;

@@ -56,6 +56,39 @@ class CheckersTest {
                 .isEqualTo(exitCode);
     }
 
+    /** Of each operation: what it is, its value, and its answer; one follows the other. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            bank        | 1 | transfer;[0,1,1];[0,1,1] / balance;[];[[0,5],[1,5]] / read-final;[];[[0,0],[1,5]] | read-final
+            linear-bank | 0 | balance;[];[[0,5],[1,5]] / transfer;[0,1,1];[0,1,1] / read-final;[];[[0,4],[1,6]] |
+            registers   | 3 | write;[7,1];[7,1] / cas;[7,1,3];false / read;[7];[7,3]   | the type fail
+            mutex       | 3 | acquire;null;null / acquire;null;false                   | the type fail
+            registers   | 1 | write;[7,1];[7,1] / read;[7];[7,"1"]                     | nobody wrote "1"
+            list-append | 1 | txn;[["append",1,1]];[["append",1,1]] / txn;[["r",1,null]];[["r",1,["1"]]] | read "1" from 1
+            list-append | 1 | txn;[["append",1,1],["append",1,2]];[["append",1,1],["append",1,2]] / txn;[["r",1,null]];[["r",1,[1]]] | without 2, which T0
+            kafka       | 0 | send;[["send",0,1]];[["send",0,[0,1]]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] / crash;null;null / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] |
+            kafka       | 1 | send;[["send",0,1]];[["send",0,[0,1]]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] |
+            """)
+    void what_drivers_write_is_read_as_it_is_meant(
+            String name, int exitCode, String rows, String words) throws Exception {
+        StringBuilder text = new StringBuilder();
+        for (String row : rows.split(" / ", -1)) {
+            String[] parts = row.split(";", -1);
+            String event =
+                    "{\"process\":0,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s,\"time\":%d}\n";
+            text.append(event.formatted("invoke", parts[0], parts[1], text.length()))
+                    .append(event.formatted("ok", parts[0], parts[2], text.length()));
+        }
+        List<Operation> operations =
+                Format.of("h.jsonl").read(new StringReader(text.toString()), event -> true);
+
+        Verdict verdict = Checkers.named(name).orElseThrow().check(operations, Settings.DEFAULT);
+
+        assertThat(verdict.validity().exitCode()).as(verdict.toString()).isEqualTo(exitCode);
+        assertThat(verdict.toString()).contains(words == null ? "" : words);
+        assertThat(Detection.of(operations)).contains(name.replace("linear-", ""));
+    }
+
     private static List<Operation> read(String file) throws Exception {
         String text = file.endsWith("edn") ? EDN : JSON;
         return Format.of(file).read(new StringReader(text), event -> true);
