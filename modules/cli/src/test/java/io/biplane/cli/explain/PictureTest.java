@@ -382,6 +382,27 @@ class PictureTest {
                 .doesNotContain("kv.errors");
     }
 
+    /** Its request outlives its operation, and was taken for one of each that followed. */
+    @Test
+    @Tag("slow")
+    void a_transaction_that_hangs_is_followed() throws Exception {
+        String run = runWhole(REAL, 0, """
+                scenario: hangs
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 3, rate: 30/s, timeout: 500ms } }
+                timeline: [{ at: 950ms, pause: n1 }]
+                horizon: 3s
+                """);
+        Session steps = session(REAL);
+        assertThat(steps.run("replay", run, "--step", "--from", "1s", "--until", "1.1s"))
+                .isZero();
+        Matcher sent = Pattern.compile("txn=(txn-2[0-9.]+), .*/session-").matcher(steps.out());
+        assertThat(sent.find()).isTrue();
+
+        assertThat(explained(run, "--follow", "txn=" + sent.group(1)))
+                .containsPattern("1\\.0\\d+s .* is due");
+    }
+
     @Test
     @Tag("slow")
     void a_transaction_of_several_clusters_is_not_taken_for_the_first() throws Exception {

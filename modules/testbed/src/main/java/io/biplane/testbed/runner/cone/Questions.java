@@ -70,7 +70,16 @@ public final class Questions {
 
     private Ends ofOne(Follow follow, Predicate<Ended> wanted, String otherwise)
             throws NothingToFollow {
-        List<Ended> all = log.operations().stream().filter(wanted).toList();
+        // A request that hangs is still its client's when that has gone on to later operations.
+        Set<String> clients = new TreeSet<>();
+        List<Ended> all = new ArrayList<>();
+        for (Ended each : log.operations()) {
+            if (each.wasSent()
+                    && wanted.test(each)
+                    && clients.add(each.operation().client())) {
+                all.add(each);
+            }
+        }
         if (all.size() > 1) {
             // Each cluster numbers its transactions for itself.
             throw new NothingToFollow(follow.name() + " is in several clusters; follow one of "
