@@ -423,6 +423,21 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_swarm_that_goes_on_elsewhere_keeps_the_draws_of_its_corpus() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        file("store/swarm-corpus.tsv", "2\tunknown\t" + file + "\t7,9\n");
+        AtomicLong now = new AtomicLong();
+        Session late = session(new Session(), seed -> {}).with(() -> now.addAndGet(1_000_000_000L));
+        assertThat(told(late, 3, file, "--seeds=1..2", "--budget=1ms"))
+                .contains("--budget has ended; go on with --resume");
+
+        Path other = folder.resolve("other");
+        told(0, file, "--seeds=1..2", "--resume=" + current(), "--out=" + other);
+
+        assertThat(other.resolve("current/results.jsonl")).content().contains("--draws-of 7,9");
+    }
+
+    @Test
     void a_gate_is_not_green_over_a_run_that_its_budget_has_ended() throws IOException {
         String tiny = file("tiny.yaml", TINY);
         String hangs = file("hangs.yaml", TINY);

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -148,5 +150,19 @@ record Corpus(Path path) {
             }
         }
         return chosen.values();
+    }
+
+    /** A word on those of some entries that were broken with another build than this one. */
+    Optional<String> warningOfBuilds(Collection<Entry> entries, String buildId) {
+        Set<String> others = new TreeSet<>();
+        entries.forEach(entry -> others.add(entry.buildId()));
+        // The action writes seeds down whose builds nobody knows.
+        others.removeAll(List.of(buildId, "unknown"));
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        path() + " has seeds that were broken with another build ("
+                                + String.join(", ", others)
+                                + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
     }
 }

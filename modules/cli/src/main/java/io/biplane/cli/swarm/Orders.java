@@ -43,9 +43,13 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         return seeds.get(number / files.size());
     }
 
-    /** Whether a run is the last of so many of its file; each file begins to count at another. */
+    /**
+     * Whether a run is the last of so many of its file. The files begin to count at even distances,
+     * so that the share is met also where none of them has that many runs.
+     */
     boolean isLastOf(int runs, int number) {
-        return (number / files.size() + number % files.size()) % runs == runs - 1;
+        long ahead = (long) (number % files.size()) * runs / files.size();
+        return (number / files.size() + ahead) % runs == runs - 1;
     }
 
     /**

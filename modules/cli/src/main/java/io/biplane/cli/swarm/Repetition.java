@@ -39,7 +39,7 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
         Map<String, Integer> numbers = orders.numbers();
         for (SwarmRun run : runs) {
             int number = numbers.get(Orders.name(run.file(), run.seed()));
-            boolean isWhole = run.verdict() == Verdict.HELD || run.verdict() == Verdict.VACUOUS;
+            boolean isWhole = run.verdict() != Verdict.BROKEN && run.run().isPresent();
             boolean hasDiverged = run.confirmation() == Confirmation.DIFFERENT;
             if (isWhole && !hasDiverged && orders.isLastOf(every, number)) {
                 chosen.put(number, run);

@@ -29,12 +29,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -128,7 +127,7 @@ final class SwarmRunner {
                     leases.attempts());
             timings.write(folder.path(), plan.orders());
             ExitCode code = end(swarm, files, missed, folder, console, timings.words());
-            leave(journal, plan.orders(), swarm, code, isLate);
+            leave(journal, plan.orders(), swarm, code, isLate, isCut);
             boolean isBadFile = code == ExitCode.INCONCLUSIVE && !watch.impossible.isEmpty();
             return isBadFile ? ExitCode.BAD_SCENARIO : code;
         } catch (UncheckedIOException unwritable) {
@@ -144,16 +143,25 @@ final class SwarmRunner {
     }
 
     /** It stays while anything is left to do, be it only what comes behind the last run. */
-    private void leave(Journal journal, Orders orders, Swarm swarm, ExitCode code, boolean isLate)
+    private void leave(
+            Journal journal,
+            Orders orders,
+            Swarm swarm,
+            ExitCode code,
+            boolean isLate,
+            boolean isCut)
             throws IOException {
         boolean isWhole = swarm.runs().size() == swarm.wanted()
                 && swarm.runs().stream().allMatch(orders::isWhole)
                 && !(isLate && swarm.runs().stream().anyMatch(Confirming::isOwed))
                 && !(flags.isGate() && (isLate || Repetition.missing(swarm) > 0));
+        String goOn = "go on with --resume " + ShellWord.of(journal.path().getParent());
         if (code == ExitCode.INTERRUPTED) {
-            tell("go on with --resume " + ShellWord.of(journal.path().getParent()));
+            tell(goOn);
         } else if (isWhole) {
             journal.end();
+        } else if (isCut) {
+            tell("--budget has ended; " + goOn);
         }
     }
 
@@ -222,7 +230,8 @@ final class SwarmRunner {
                 .toList();
         // With which run a class budget ends depends on the order.
         Map<Integer, List<Long>> first =
-                flags.classBudget() == ClassBudget.NONE ? first(corpus, numbers) : journal.first();
+                flags.classBudget() == ClassBudget.NONE ? first(corpus, numbers) : new TreeMap<>();
+        first.putAll(journal.first());
         // A link such as store/current is about to point elsewhere.
         return new Plan(orders, order, first, known, Optional.of(earlier.toRealPath()));
     }
@@ -230,20 +239,12 @@ final class SwarmRunner {
     private Map<Integer, List<Long>> first(Corpus corpus, Map<String, Integer> numbers)
             throws IOException {
         Map<Integer, List<Long>> first = new TreeMap<>();
-        Set<String> otherBuilds = new TreeSet<>();
-        for (Corpus.Entry broken :
-                corpus.toRun(numbers.keySet(), changes.ofFiles(), flags.explores(), this::tell)) {
+        Collection<Corpus.Entry> entries =
+                corpus.toRun(numbers.keySet(), changes.ofFiles(), flags.explores(), this::tell);
+        for (Corpus.Entry broken : entries) {
             first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
-            otherBuilds.add(broken.buildId());
         }
-        // The action writes seeds down whose builds nobody knows.
-        otherBuilds.removeAll(List.of(buildId(), "unknown"));
-        if (!otherBuilds.isEmpty()) {
-            tell(
-                    corpus.path() + " has seeds that were broken with another build ("
-                            + String.join(", ", otherBuilds)
-                            + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
-        }
+        corpus.warningOfBuilds(entries, buildId()).ifPresent(this::tell);
         return first;
     }
 
