@@ -87,6 +87,24 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void statements_go_past_a_node_without_a_server(Chaos chaos, Sql sql, SimClock clock) {
+        Fault crash = chaos.inject("crash_sql_server: { node: n1, virtual_cluster: main }");
+        clock.await(crash::isOver).within("1s");
+        Duration crashed = clock.now();
+        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+        assertThat(clock.now()).isLessThan(crashed.plusMillis(200));
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Tag("slow")
+    void statements_go_past_a_node_behind_a_very_slow_link(Chaos chaos, Sql sql, SimClock clock) {
+        chaos.inject("slow_network: { from: n1, to: others, extra: 10s }");
+        clock.run("10s");
+
+        assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
+    }
+
+    @BiplaneTest(seeds = 1)
     void a_statement_waits_for_a_node_to_come_back(Chaos chaos, Sql sql) {
         chaos.kill("[n1, n2, n3]").heal();
 

@@ -231,6 +231,16 @@ class HealingTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void what_ends_by_itself_goes_on(Chaos chaos, SimClock clock) {
+        Fault handOver = chaos.inject("transfer_lease: { range: main.kv, to: follower(main.kv) }");
+        assertThat(handOver.isOver()).isFalse();
+
+        handOver.heal();
+
+        clock.await(handOver::isOver).within("2s");
+    }
+
+    @BiplaneTest(seeds = 1)
     void one_of_three_may_be_healed(Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.kill("[n2, n3]");
         chaos.kill("n1").heal();

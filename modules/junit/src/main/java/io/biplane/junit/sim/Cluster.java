@@ -19,8 +19,8 @@ public interface Cluster {
 
     /**
      * Whether a node that is up has a valid lease of a range: {@code main.kv/2}, or {@code main.kv}
-     * for a table's first. It may be cut off, stuck or without a quorum: whether clients are served
-     * is told by {@link Load}.
+     * for the first of a load's table. It may be cut off, stuck or without a quorum: whether
+     * clients are served is told by {@link Load}.
      */
     boolean hasLeaseholder(String range);
 

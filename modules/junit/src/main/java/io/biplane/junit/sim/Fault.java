@@ -16,7 +16,8 @@ public interface Fault {
      * unless it has done so since, or a later fault has switched it off or wiped it, which answers
      * for it then. A node that has ended itself under it starts again, too. A fault that still
      * waits for the scenario's budget is given up. Time passes until a drain that is under way is
-     * done, ten minutes at most.
+     * done, ten minutes at most. What ends by itself, as a restart, a decommission or the hand-over
+     * of a lease does, goes on.
      *
      * @throws TestMistake for a drain that has not begun
      */

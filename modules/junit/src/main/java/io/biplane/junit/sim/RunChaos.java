@@ -195,11 +195,9 @@ final class RunChaos implements Chaos {
             boolean hasEnded = step.verb().facts().takesFor()
                     && window(step).isPresent()
                     && !RunningTest.here().run().isInForce(step.id());
-            // A move or a restart starts its node by itself.
-            boolean starts = step.verb() instanceof ProcessVerb.MoveNode
-                    || step.verb() instanceof ProcessVerb.Restart
-                            && window(step).isPresent();
-            if (!isOver() && !hasEnded && !starts) {
+            boolean endsByItself = step.verb() instanceof ProcessVerb.MoveNode
+                    || !step.verb().facts().takesFor() && window(step).isPresent();
+            if (!isOver() && !hasEnded && !endsByItself) {
                 end("heal: " + step.id());
             }
         }

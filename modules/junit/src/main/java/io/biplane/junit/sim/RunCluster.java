@@ -45,7 +45,8 @@ final class RunCluster implements Cluster {
         return test.run().clusters().of(names.get(0)).status().stream()
                 .filter(status -> status.name().equals(names.get(0)))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(node + " has not joined the cluster"));
+                .orElseThrow(() -> new AssertionError(
+                        node + " has not joined the cluster, or its node has moved"));
     }
 
     @Override

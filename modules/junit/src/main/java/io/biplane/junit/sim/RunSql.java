@@ -9,6 +9,7 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Kind;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.runner.shrink.Premises;
@@ -16,6 +17,7 @@ import io.biplane.testbed.runner.shrink.Premises;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -124,10 +126,11 @@ record RunSql(String virtualCluster) implements Sql {
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
-        if (!test.runUntil(() -> gateway(cluster).isPresent(), PATIENCE_NANOS, LATE_LOOK_NANOS)) {
+        if (!test.runUntil(
+                () -> gateway(cluster, address).isPresent(), PATIENCE_NANOS, LATE_LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
         }
-        SimNode node = gateway(cluster).orElseThrow();
+        SimNode node = gateway(cluster, address).orElseThrow();
         AtomicReference<StatementResult> answer = new AtomicReference<>();
         request.send(node, address, answer::set);
         BooleanSupplier isAnswered = () -> answer.get() != null;
@@ -140,13 +143,24 @@ record RunSql(String virtualCluster) implements Sql {
         return answer.get();
     }
 
-    /** The first of those that reach most others; one that drains only if there is no other. */
-    private static Optional<SimNode> gateway(SimCluster cluster) {
+    /**
+     * The first of those that reach most others; one that drains, takes no part in the cluster,
+     * lacks the SQL server or is not live only if there is no other.
+     */
+    private static Optional<SimNode> gateway(SimCluster cluster, String address) {
+        Set<String> away = Availability.unavailable(cluster);
+        List<String> live = cluster.status().stream()
+                .filter(NodeStatus::isLive)
+                .map(NodeStatus::name)
+                .toList();
         List<SimNode> awake =
                 cluster.nodes().stream().filter(Availability::answers).toList();
         Network network = cluster.simulation().network();
         return awake.stream()
                 .min(Comparator.comparing(SimNode::isDraining)
+                        .thenComparing(node -> away.contains(node.name()))
+                        .thenComparing(node -> !node.served().contains(address))
+                        .thenComparing(node -> !live.contains(node.name()))
                         .thenComparingLong(node -> awake.stream()
                                 .filter(other -> other != node && isCut(network, node, other))
                                 .count()));

@@ -11,6 +11,7 @@ import io.biplane.kvserver.change.NodeState;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.path.Waited;
 import io.biplane.testbed.result.ChangesSeen;
@@ -259,7 +260,10 @@ public final class RunRecorder implements TraceListener {
         drawLanes(at, host, change);
         machines.change(at, host, change);
         descriptors.change(at, host, change);
-        if (!setUp && simulationNanos < span.endNanos()) {
+        // The machines of clients start at zero: that belongs to the set-up.
+        boolean isFirstStart =
+                at == 0 && Loads.isOfClients(host) && change.kind().equals("fault.host.boot");
+        if (!setUp && !isFirstStart && simulationNanos < span.endNanos()) {
             changes.add(new Seen(at, change.kind()));
             countsSinceZero.merge(change.kind(), 1L, Long::sum);
             seriesOf(placeOf(host, change)).ifPresent(counts -> counts.count(change, at));

@@ -291,7 +291,11 @@ final class TargetResolver {
     private Optional<String> holder(Target.RangeRole role, PlacedRange range, Set<String> named) {
         SimCluster cluster = range.cluster();
         return switch (role) {
-            case LEASEHOLDER -> running(cluster, cluster.leaseholder(range.id()));
+            // A process that starts has no use of the leases of the last one.
+            case LEASEHOLDER ->
+                running(cluster, cluster.leaseholder(range.id()))
+                        .filter(name ->
+                                cluster.node(name).isReady() || cluster.serves(range.id(), name));
             case LEADER -> running(cluster, cluster.leader(range.id()));
             case FOLLOWER ->
                 voters(range.descriptor())
