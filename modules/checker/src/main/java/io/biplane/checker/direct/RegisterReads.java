@@ -1,6 +1,7 @@
 package io.biplane.checker.direct;
 
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.model.ModelMismatchException;
 import io.biplane.checker.model.MultiRegisterModel;
 import io.biplane.checker.model.MultiRegisterModel.Step;
@@ -42,8 +43,8 @@ public final class RegisterReads {
                     end = returned;
                     first = Optional.of(new Conflict(
                             List.of(operation),
-                            "nobody had asked to write " + step.value() + " to " + step.key()
-                                    + " by then"));
+                            "nobody had asked to write " + Visible.value(step.value()) + " to "
+                                    + step.key() + " by then"));
                 }
             }
         }

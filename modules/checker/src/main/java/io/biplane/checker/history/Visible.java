@@ -1,6 +1,7 @@
 package io.biplane.checker.history;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,11 @@ public final class Visible {
     public static String value(Object value) {
         if (value instanceof List<?> list) {
             return list.stream().map(Visible::value).collect(Collectors.joining(", ", "[", "]"));
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> entry.getKey() + "=" + value(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
         }
         return value instanceof String text && NO_TEXT.matcher(text).matches()
                 ? '"' + text + '"'

@@ -298,6 +298,9 @@ public final class BankModel implements Model<BankModel.Balances> {
     private record Transfer(Object from, Object to, BigInteger amount) {}
 
     private Transfer transfer(Operation operation) throws ModelMismatchException {
+        if (operation.isOkButFalse()) {
+            throw mismatch(operation, "the type fail, if it was refused");
+        }
         List<Object> parts = new ArrayList<>();
         if (operation.input() instanceof Map<?, ?> map) {
             for (String key : List.of("from", "to", "amount")) {

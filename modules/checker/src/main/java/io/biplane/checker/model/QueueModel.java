@@ -59,6 +59,9 @@ public final class QueueModel implements Model<QueueState> {
 
     /** What an enqueue adds. Nobody could tell the dequeue of a null from one of nothing. */
     static Object element(String model, Operation enqueue) throws ModelMismatchException {
+        if (enqueue.isOkButFalse()) {
+            throw new ModelMismatchException(model, enqueue, "the type fail, if it was refused");
+        }
         if (enqueue.input() instanceof Nil) {
             throw new ModelMismatchException(
                     model, enqueue, "an element other than null, which stands for an empty queue");

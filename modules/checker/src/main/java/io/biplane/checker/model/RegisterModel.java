@@ -162,9 +162,6 @@ public final class RegisterModel implements Model<Object> {
     }
 
     private Call compareAndSet(Operation operation) throws ModelMismatchException {
-        if (operation.isOkButFalse()) {
-            throw mismatch(operation, "the type fail, if it has not set the value");
-        }
         if (operation.input() instanceof List<?> list) {
             List<?> pair = list;
             if (isKeyed && list.size() == 3) {
@@ -173,6 +170,9 @@ public final class RegisterModel implements Model<Object> {
                 pair = nested;
             }
             if (pair.size() == 2 && (!isKeyed || pair != list)) {
+                if (operation.isOkButFalse() && !pair.get(1).equals(false)) {
+                    throw mismatch(operation, "the type fail, if it has not set the value");
+                }
                 return new Call.CompareAndSet(pair.get(0), pair.get(1));
             }
         }

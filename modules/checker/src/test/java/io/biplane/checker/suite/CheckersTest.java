@@ -62,6 +62,10 @@ class CheckersTest {
             bank        | 1 | transfer;[0,1,1];[0,1,1] / balance;[];[[0,5],[1,5]] / read-final;[];[[0,0],[1,5]] | read-final
             linear-bank | 0 | balance;[];[[0,5],[1,5]] / transfer;[0,1,1];[0,1,1] / read-final;[];[[0,4],[1,6]] |
             registers   | 3 | write;[7,1];[7,1] / cas;[7,1,3];false / read;[7];[7,3]   | the type fail
+            register    | 0 | write;true;true / cas;[true,false];false / read;null;false |
+            queue       | 3 | enqueue;1;false / dequeue;null;null                      | the type fail
+            linear-bank | 3 | balance;[];[[0,5],[1,5]] / transfer;[0,1,9];false        | the type fail
+            multi-register | 1 | write;{"a":1};{"a":1} / read;null;{"a":"1"}           | to write "1" to a
             mutex       | 3 | acquire;null;null / acquire;null;false                   | the type fail
             registers   | 1 | write;[7,1];[7,1] / read;[7];[7,"1"]                     | nobody wrote "1"
             list-append | 1 | txn;[["append",1,1]];[["append",1,1]] / txn;[["r",1,null]];[["r",1,["1"]]] | read "1" from 1
