@@ -57,7 +57,7 @@ final class QuietNotesTest {
 
         assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
                 .singleElement()
-                .matches(note -> note.text().endsWith("is not over by the horizon") == isCutOff);
+                .matches(note -> note.text().endsWith("ends behind the horizon") == isCutOff);
     }
 
     @Test

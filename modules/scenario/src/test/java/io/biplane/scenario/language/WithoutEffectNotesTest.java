@@ -94,6 +94,16 @@ final class WithoutEffectNotesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"all_nodes, there are no others", "any_node,"})
+    void so_is_a_fault_of_links_without_a_second_side(String from, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 1s, slow_network: { from: %s, extra: 100ms } }]
+                """.formatted(from), note);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1sec, has no variant 'for=1sec'", "1s,"})
     void so_is_a_bound_for_a_value_that_is_not_compared(String value, String note)
             throws Exception {

@@ -154,7 +154,7 @@ record FaultWindows(List<FaultWindow> steps) {
     }
 
     /**
-     * Whether it is an actor of a virtual cluster other than the system's and this one.
+     * Whether it is an actor of a virtual cluster other than this one.
      *
      * @param server a virtual cluster, with or without its cluster's name; empty: not known
      */
@@ -163,7 +163,6 @@ record FaultWindows(List<FaultWindow> steps) {
         return stallsServers(step)
                 && !server.isEmpty()
                 && stalled.find()
-                && !stalled.group(1).equals("system")
                 && !stalled.group(1).equals(server.substring(server.lastIndexOf('.') + 1));
     }
 

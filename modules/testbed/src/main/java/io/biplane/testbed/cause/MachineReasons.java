@@ -11,6 +11,7 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -62,7 +63,8 @@ final class MachineReasons {
         Optional<List<Cause>> why = own.filter(lost -> isCutFirst)
                 .map(lost -> lostBetween(lost, host))
                 .or(() -> holdingUp(asking, host, step).map(List::of))
-                .or(() -> own.map(lost -> lostBetween(lost, host)));
+                .or(() -> own.map(lost -> lostBetween(lost, host)))
+                .or(() -> stillDelayed(asking, host, step).map(List::of));
         // Others of that machine's messages may be lost, too, and what it worked on wait for them.
         Optional<Losses.Stretch> other = troubles.loss(host, from, until);
         boolean isFelt = slight.filter(found -> isMeasured(step) && found.kind() == usual)
@@ -96,7 +98,7 @@ final class MachineReasons {
                 .or(() -> grave);
     }
 
-    /** Pauses that take less than half of a wait are not its cause if a stall takes most. */
+    /** Pauses that take less than half of a wait are not its cause if a stall ends it. */
     private boolean isWithinAStall(Trouble found, Step step) {
         long from = step.fromNanos();
         long until = step.untilNanos();
@@ -108,6 +110,7 @@ final class MachineReasons {
                 && step.part() != Part.PROCESSOR
                 && 2 * pausedNanos < step.nanos()
                 && stall(found.host(), step)
+                        .filter(stall -> stall.endNanos(Long.MAX_VALUE) <= until)
                         .filter(stall ->
                                 2 * FaultWindows.nanosWithin(stall, from, until) > step.nanos())
                         .isPresent();
@@ -123,6 +126,18 @@ final class MachineReasons {
                         wait.fromNanos(),
                         wait.untilNanos())
                 .filter(step -> Troubles.isEnough(step.action().delayNanos(), wait))
+                .map(FaultWindows::cause);
+    }
+
+    /** What clients and nodes have sent each other keeps its delay when that is over. */
+    private Optional<Cause> stillDelayed(String asking, String host, Step wait) {
+        return troubles.timeline()
+                .ofClients(asking, host)
+                .filter(step -> step.action().subject() == FaultWindow.Subject.LATENCY)
+                .filter(step -> Troubles.isEnough(step.action().delayNanos(), wait))
+                .filter(step -> FaultWindows.isInForce(
+                        step, wait.untilNanos() - step.action().delayNanos(), wait.fromNanos()))
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
                 .map(FaultWindows::cause);
     }
 
@@ -159,7 +174,13 @@ final class MachineReasons {
         }
         Cause waited = new Cause(
                 usual, step.fromNanos(), "answers waited on their way back to " + step.about());
-        return holdingUp(step.host(), step.about(), step).map(why -> List.of(waited, why));
+        Optional<List<Cause>> cut = troubles.loss(
+                        step.host(), step.about(), step.fromNanos(), step.untilNanos())
+                .filter(troubles::isCut)
+                .map(lost -> Chains.inTurn(List.of(waited), lostBetween(lost, step.host())));
+        // A cut alone is told with the node that was asked.
+        return holdingUp(step.host(), step.about(), step)
+                .map(why -> cut.orElse(List.of(waited, why)));
     }
 
     /** Whether it is known which part of the machine was waited for. */
@@ -187,13 +208,13 @@ final class MachineReasons {
 
     /** They make the queue for a core, though the processors may have been slow before. */
     private Optional<Cause> lostCores(String host, Step step) {
-        return FaultWindows.gravest(
-                        troubles.timeline()
-                                .naming(host)
-                                .filter(fault -> fault.action().verb().equals("lose_cores")),
-                        step.fromNanos(),
-                        step.untilNanos())
-                .map(FaultWindows::cause);
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        Stream<FaultWindow> lost = troubles.timeline()
+                .naming(host)
+                .filter(fault -> fault.action().verb().equals("lose_cores"))
+                .filter(fault -> 2 * FaultWindows.nanosWithin(fault, from, until) > step.nanos());
+        return FaultWindows.gravest(lost, from, until).map(FaultWindows::cause);
     }
 
     /** No SQL server is started before each actor of the last one has stopped. */

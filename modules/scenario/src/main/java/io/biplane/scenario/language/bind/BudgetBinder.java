@@ -193,7 +193,7 @@ final class BudgetBinder {
             context.note(
                     step.position(),
                     quiet + ": the step waits until then"
-                            + (isCutOff ? ", and is not over by the horizon" : ""));
+                            + (isCutOff ? ", and its 'for' ends behind the horizon" : ""));
         }
     }
 

@@ -155,6 +155,15 @@ final class TimelineCheck {
         if (sides.size() < 2) {
             return;
         }
+        if (sides.size() == 2
+                && isAll(Target.GroupKind.ALL_NODES, sides.get(0))
+                && isAll(Target.GroupKind.OTHERS, sides.get(1))) {
+            note(
+                    step.position(),
+                    "'" + step.verb().name()
+                            + "' does nothing: beside all nodes there are no others",
+                    "write a step for each node, or set 'network' for all links of the whole run");
+        }
         Set<String> seen = new LinkedHashSet<>();
         for (List<Target> side : sides) {
             Set<String> own = new LinkedHashSet<>();
@@ -172,6 +181,14 @@ final class TimelineCheck {
                 }
             }
         }
+    }
+
+    /** Whether a side is that group alone, of all clusters. */
+    private static boolean isAll(Target.GroupKind kind, List<Target> side) {
+        return side.size() == 1
+                && side.get(0) instanceof Target.Group group
+                && group.kind() == kind
+                && group.cluster().isEmpty();
     }
 
     private void checkRefusal(TimelineStep step) {

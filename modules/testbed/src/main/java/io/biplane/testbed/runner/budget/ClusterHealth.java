@@ -122,11 +122,15 @@ public final class ClusterHealth {
     }
 
     private static String whyShort(SimCluster cluster) {
-        return cluster.nodes().stream()
-                .filter(node -> node.isRunning() && !node.isReady())
-                .findFirst()
-                .map(node -> " (" + node.name() + " is still starting)")
-                .orElse(" (a node that is gone is replaced after server.time_until_store_dead)");
+        Set<String> away = Availability.unavailable(cluster);
+        boolean areStarting = !away.isEmpty()
+                && Availability.former(cluster).isEmpty()
+                && cluster.nodes().stream()
+                        .filter(node -> away.contains(node.name()))
+                        .allMatch(node -> node.isRunning() && !node.isReady());
+        return areStarting
+                ? " (still starting: " + String.join(", ", away) + ")"
+                : " (a node that is gone is replaced after server.time_until_store_dead)";
     }
 
     /**
