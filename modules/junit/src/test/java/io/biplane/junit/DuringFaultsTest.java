@@ -35,6 +35,19 @@ class DuringFaultsTest {
         chaos.healAll();
     }
 
+    /** Nothing is due while all its clients wait; the test counted as vacuous. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "load.kv.model=closed")
+    void a_closed_load_is_asked_about_a_part_of_an_outage(Chaos chaos, SimClock clock, Load load) {
+        chaos.pause("all_nodes");
+        clock.run("1s");
+        Load later = load.since(clock.now());
+        clock.run("2s");
+
+        assertThat(later.unavailable()).isGreaterThan(Duration.ofMillis(1500));
+        chaos.healAll();
+    }
+
     @BiplaneTest(seeds = 1)
     void an_outage_may_be_awaited_and_so_may_its_end(Chaos chaos, SimClock clock, Load load) {
         Fault paused = chaos.pause("all_nodes");

@@ -68,14 +68,14 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
     }
 
     private OperationTotal claimed(Samples all) {
-        OperationTotal total = all.total("", window());
+        OperationTotal total = all.withWaitsFrom(fromNanos).total("", window());
         claim("was due", total.ok() + total.errors() > 0);
         RunningTest.here().judges(spec());
         return total;
     }
 
     private Duration latency(ToLongFunction<LatencySummary> figure) {
-        OperationTotal total = claimed(withWaiting().withWaitsFrom(fromNanos));
+        OperationTotal total = claimed(withWaiting());
         if (total.ok() + total.errors() > 0) {
             claim("got or awaited an answer", total.response().count() > 0);
         }

@@ -54,7 +54,7 @@ public final class LoadKeys {
             "rate",
             new Drawable<>(Quantities.RATE),
             "Operations due per second over all clients; 100/s by default in the open model. In "
-                    + "the closed model an upper limit.");
+                    + "the closed model an upper limit, of which each client keeps its share.");
     public static final SchemaKey<Long> FROM = defaulted(
             "from",
             new Drawable<>(Quantities.DURATION),

@@ -9,6 +9,8 @@ import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.Measure;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 
@@ -17,12 +19,15 @@ import java.util.function.DoublePredicate;
  * 0384).
  *
  * @param samples of that load
+ * @param written the same before the waits of a closed load were counted from the window's
+ *     beginning
  * @param endNanos where the run ended
  */
 record Doubts(
         LoadSpec load,
         Metric.OfLoad metric,
         Samples samples,
+        Samples written,
         Samples.Window window,
         long endNanos) {
     /** So many operations of an open load in a row are not those of a few clients. Our choice. */
@@ -119,6 +124,9 @@ record Doubts(
         if (total.unanswered() > 0 && nanos >= load.timeoutNanos()) {
             return Optional.of("that is the timeout after which clients give up");
         }
+        if (isOfOneGivenUp(nanos, total.ok() == 0)) {
+            return Optional.of("clients have given up what they waited for since before");
+        }
         if (!isAlike.test(atWorst) || total.unanswered() > 0 && atWorst >= load.timeoutNanos()) {
             return Optional.of("the run ends while operations wait");
         }
@@ -127,6 +135,25 @@ record Doubts(
                         + " operations got no answer")
                 .filter(why ->
                         metric.metric() == LoadMetric.MEAN && total.unanswered() > total.ok());
+    }
+
+    /**
+     * Of the timeout of a closed load's operation a window has only the part that lies in it. Less
+     * than a second of that counts only where nothing is answered.
+     */
+    private boolean isOfOneGivenUp(double nanos, boolean isNoneAnswered) {
+        long fromNanos = window.fromNanos();
+        long nanosMin = isNoneAnswered ? 1 : Silences.OUTAGE_NANOS_MIN;
+        List<Long> waits = new ArrayList<>();
+        written.forEach((name, dueAt, doneAt, outcome) -> {
+            if (dueAt < fromNanos
+                    && doneAt - dueAt >= load.timeoutNanos()
+                    && metric.operation().map(name::equals).orElse(true)) {
+                waits.add(doneAt - fromNanos);
+            }
+        });
+        return load.arrivals().model() == Arrivals.Model.CLOSED
+                && waits.stream().anyMatch(wait -> wait >= nanosMin && nanos >= wait);
     }
 
     private String operation() {

@@ -229,8 +229,14 @@ public final class ThresholdEvaluator {
             return Optional.empty();
         }
         LoadSpec load = scenario.load(metric.load()).orElseThrow();
-        return samplesOf(metric, threshold, window)
-                .map(samples -> new Doubts(load, metric, samples, window, endNanos));
+        return samplesOf(metric, threshold)
+                .map(all -> new Doubts(
+                        load,
+                        metric,
+                        all.withWaitsFrom(window.fromNanos()),
+                        all,
+                        window,
+                        endNanos));
     }
 
     private String whyNoWindow(Scope.Window scope) {
@@ -411,13 +417,17 @@ public final class ThresholdEvaluator {
 
     private Optional<Samples> samplesOf(
             Metric.OfLoad metric, Threshold threshold, Samples.Window window) {
-        return loads.stream()
-                .filter(samples -> samples.load().equals(metric.load()))
-                .filter(samples -> covers(threshold, samples, scenario.clusters()))
-                .findFirst()
+        return samplesOf(metric, threshold)
                 .map(samples -> metric.unit() == Metric.Unit.DURATION
                         ? samples.withWaitsFrom(window.fromNanos())
                         : samples.withErrorsFrom(window.fromNanos()));
+    }
+
+    private Optional<Samples> samplesOf(Metric.OfLoad metric, Threshold threshold) {
+        return loads.stream()
+                .filter(samples -> samples.load().equals(metric.load()))
+                .filter(samples -> covers(threshold, samples, scenario.clusters()))
+                .findFirst();
     }
 
     private OptionalLong whereWorst(Threshold threshold, Samples.Window window) {
