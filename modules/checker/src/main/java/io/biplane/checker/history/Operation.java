@@ -14,6 +14,9 @@ package io.biplane.checker.history;
  */
 public record Operation(
         int id, long process, String f, Object input, Object output, EventType outcome, Span span) {
+    /** Name of the read with which the history of a run's load ends. */
+    public static final String FINAL_READ = "read-final";
+
     /**
      * From when to when an operation ran.
      *

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * Source: Jepsen's bank workload, asked for more than its total.
  */
 public final class BankModel implements Model<BankModel.Balances> {
-    /** Names of reads; the last is that of the read with which a run's history ends. */
-    public static final List<String> READS = List.of("read", "balance", "read-final");
+    /** Names of the operations that show balances. */
+    public static final List<String> READS = List.of("read", "balance", Operation.FINAL_READ);
 
     /**
      * An account: its balance, or, while that is not known, what was added and the least of that.

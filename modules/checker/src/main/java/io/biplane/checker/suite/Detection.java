@@ -13,9 +13,6 @@ import java.util.TreeSet;
 
 /** Which checker a history is plainly meant for, by the names and values of its operations. */
 public final class Detection {
-    /** With this read the history of a run's load ends. */
-    private static final String FINAL_READ = "read-final";
-
     private Detection() {}
 
     /**
@@ -29,7 +26,7 @@ public final class Detection {
             return Optional.empty();
         }
         // A name says nothing where there is only one kind of operation.
-        if (isAmong(names, "txn", "", FINAL_READ)) {
+        if (isAmong(names, "txn", "", Operation.FINAL_READ)) {
             return transactions(operations);
         }
         if (isAmong(names, "read", "write") && areWrittenTogether(operations)) {
@@ -42,7 +39,7 @@ public final class Detection {
             return added(operations).flatMap(name -> ofWholeReads(name, operations));
         }
         if (names.contains("transfer")
-                && isAmong(names, "transfer", "read", "balance", FINAL_READ)) {
+                && isAmong(names, "transfer", "read", "balance", Operation.FINAL_READ)) {
             return ofWholeReads("bank", operations);
         }
         if (isAmong(names, "read", "balance") && areObjects(operations)) {

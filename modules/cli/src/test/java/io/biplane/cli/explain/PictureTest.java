@@ -272,13 +272,20 @@ class PictureTest {
         String client = picture(REAL, run, "--follow", "client=kv-2");
         String operation = picture(REAL, run, "--follow", "op=21");
         // A transaction's name is had as the refusal of a wrong one says.
-        Session steps = session(REAL);
-        assertThat(steps.run("replay", run, "--step", "--from", "1.5s", "--until", "1.7s"))
-                .isZero();
-        Matcher sent = Pattern.compile("txn=(txn-[0-9.]+), .*/session-").matcher(steps.out());
-        assertThat(sent.find()).isTrue();
-        String transaction = picture(REAL, run, "--follow", "txn=" + sent.group(1));
+        String sent = firstTransaction(run, "txn-", "1.5s", "1.7s");
+        String transaction = picture(REAL, run, "--follow", "txn=" + sent);
         check("followed", String.join("----\n", range, client, operation, transaction));
+    }
+
+    /** The first name that begins so among those which {@code replay --step} shows in a stretch. */
+    private String firstTransaction(String run, String prefix, String from, String until) {
+        Session steps = session(REAL);
+        assertThat(steps.run("replay", run, "--step", "--from", from, "--until", until))
+                .isZero();
+        Matcher sent =
+                Pattern.compile("txn=(" + prefix + "[0-9.]+), .*/session-").matcher(steps.out());
+        assertThat(sent.find()).isTrue();
+        return sent.group(1);
     }
 
     private String explained(String run, String... question) {
@@ -393,13 +400,9 @@ class PictureTest {
                 timeline: [{ at: 950ms, pause: n1 }]
                 horizon: 3s
                 """);
-        Session steps = session(REAL);
-        assertThat(steps.run("replay", run, "--step", "--from", "1s", "--until", "1.1s"))
-                .isZero();
-        Matcher sent = Pattern.compile("txn=(txn-2[0-9.]+), .*/session-").matcher(steps.out());
-        assertThat(sent.find()).isTrue();
+        String sent = firstTransaction(run, "txn-2", "1s", "1.1s");
 
-        assertThat(explained(run, "--follow", "txn=" + sent.group(1)))
+        assertThat(explained(run, "--follow", "txn=" + sent))
                 .containsPattern("1\\.0\\d+s .* is due");
     }
 
@@ -414,15 +417,10 @@ class PictureTest {
                   b: { cluster: w, workload: kv, clients: 1, rate: 20/s }
                 horizon: 1s
                 """);
-        Session steps = session(REAL);
-        assertThat(steps.run("replay", run, "--step", "--from", "0.5s", "--until", "0.6s"))
-                .isZero();
-        Matcher sent = Pattern.compile("txn=(txn-[0-9.]+), .*/session-").matcher(steps.out());
-        assertThat(sent.find()).isTrue();
+        String sent = firstTransaction(run, "txn-", "0.5s", "0.6s");
         Session session = session(REAL);
 
-        assertThat(session.run("explain", run, "--follow", "txn=" + sent.group(1)))
-                .isEqualTo(2);
+        assertThat(session.run("explain", run, "--follow", "txn=" + sent)).isEqualTo(2);
         assertThat(session.err())
                 .contains("is in several clusters; follow one of op=", "a-1", "b-1");
     }

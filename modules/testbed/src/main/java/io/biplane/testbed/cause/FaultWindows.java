@@ -163,7 +163,7 @@ record FaultWindows(List<FaultWindow> steps) {
         return stallsServers(step)
                 && !server.isEmpty()
                 && stalled.find()
-                && !stalled.group(1).equals(server.substring(server.lastIndexOf('.') + 1));
+                && !stalled.group(1).equals(Trouble.virtualClusterOf(server));
     }
 
     static long nanosWithin(FaultWindow step, long from, long until) {

@@ -34,7 +34,7 @@ final class LapseReasons {
     private final List<LeaseGap> gaps;
 
     LapseReasons(Troubles troubles, List<LeaseGap> gaps) {
-        this.troubles = troubles.ofSteps(step -> !FaultWindows.stallsServers(step));
+        this.troubles = troubles.withoutServers();
         this.gaps = gaps;
     }
 

@@ -150,9 +150,7 @@ final class MachineReasons {
 
     /** Without what is done to SQL servers, if a replica is waited for. */
     private Troubles feltIn(Step wait) {
-        return troubles.isForReplica(wait)
-                ? troubles.ofSteps(step -> !FaultWindows.stallsServers(step))
-                : troubles;
+        return troubles.isForReplica(wait) ? troubles.withoutServers() : troubles;
     }
 
     /** The end of the process behind which a machine was starting for a second of a wait. */

@@ -22,6 +22,10 @@ record Trouble(
 
     /** Of {@link #server}, without its cluster's name. */
     String virtualCluster() {
+        return virtualClusterOf(server);
+    }
+
+    static String virtualClusterOf(String server) {
         return server.substring(server.lastIndexOf('.') + 1);
     }
 

@@ -72,6 +72,11 @@ public record Troubles(
                 .ofSteps(step -> !FaultWindows.stallsAnother(step, server));
     }
 
+    /** As replicas and leases meet them, which need no SQL server. */
+    Troubles withoutServers() {
+        return ofSteps(step -> !FaultWindows.stallsServers(step));
+    }
+
     /** The same with a part of the timeline. */
     Troubles ofSteps(Predicate<FaultWindow> isKept) {
         return new Troubles(

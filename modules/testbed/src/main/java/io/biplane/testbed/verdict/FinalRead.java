@@ -1,5 +1,6 @@
 package io.biplane.testbed.verdict;
 
+import io.biplane.checker.history.Operation;
 import io.biplane.testbed.history.HistoryEvent;
 
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  * @param rows what it found; empty when it failed
  */
 record FinalRead(long askedAtNanos, long answeredAtNanos, Optional<List<?>> rows) {
-    static final String NAME = "read-final";
+    static final String NAME = Operation.FINAL_READ;
 
     /** Why the first that failed did, behind a colon; nothing if none did. */
     static String whyNot(List<HistoryEvent> events) {

@@ -142,6 +142,9 @@ record Doubts(
      * than a second of that counts only where nothing is answered.
      */
     private boolean isOfOneGivenUp(double nanos, boolean isNoneAnswered) {
+        if (load.arrivals().model() != Arrivals.Model.CLOSED) {
+            return false;
+        }
         long fromNanos = window.fromNanos();
         long nanosMin = isNoneAnswered ? 1 : Silences.OUTAGE_NANOS_MIN;
         List<Long> waits = new ArrayList<>();
@@ -152,8 +155,7 @@ record Doubts(
                 waits.add(doneAt - fromNanos);
             }
         });
-        return load.arrivals().model() == Arrivals.Model.CLOSED
-                && waits.stream().anyMatch(wait -> wait >= nanosMin && nanos >= wait);
+        return waits.stream().anyMatch(wait -> wait >= nanosMin && nanos >= wait);
     }
 
     private String operation() {

@@ -129,8 +129,7 @@ public final class Conflicts {
         if (!isDown && !(isOfDisk(verb) && isOfDisk(earlier.verb()))) {
             return;
         }
-        Set<String> taken = earlier.verb().sides().stream()
-                .flatMap(List::stream)
+        Set<String> taken = targets(earlier)
                 .flatMap(this::nodes)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (List<Target> side : verb.sides()) {
