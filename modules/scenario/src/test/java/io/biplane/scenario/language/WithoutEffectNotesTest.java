@@ -1,9 +1,11 @@
 package io.biplane.scenario.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.scenario.source.Note;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -114,6 +116,20 @@ final class WithoutEffectNotesTest {
                 compare: { timeline.a.for: [1s] }
                 expect: { during a with for=%s: { duration: 5s }, overall with for=1s: { lease_expired: 0 } }
                 """.formatted(value), note);
+    }
+
+    @Test
+    void a_second_with_is_not_passed_over() {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 1s, id: a, isolate: n1, for: 3s }]
+                compare: { timeline.a.for: [1s] }
+                expect: { overall with for=1s with nodes=3: { lease_expired: 7 } }
+                """;
+
+        assertThatThrownBy(() -> ScenarioFile.parse("test.yaml", text, Overrides.NONE))
+                .hasMessageContaining("'compare' has no variant");
     }
 
     @ParameterizedTest
