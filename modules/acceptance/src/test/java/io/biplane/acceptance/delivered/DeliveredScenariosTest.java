@@ -29,27 +29,25 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Every delivered scenario holds what it promises, and gives the digests, events and histories that
- * another process recorded. A second process repeats a tenth byte for byte, reports too; with
- * {@code -Dbiplane.repeat=all} all of them. Seeds: {@code 1} up to {@code -Dbiplane.seeds}, one by
- * default. Messages between hosts are read from their bytes in the second process;
- * {@link WireCheckedScenariosTest} does so in all.
+ * another process recorded. The long ones are left to {@link LongScenariosTest}, unless the record
+ * is written anew or more is asked for: seeds {@code 1} up to {@code -Dbiplane.seeds}, or
+ * {@code -Dbiplane.repeat=all}. A second process repeats a few byte for byte, reports too; with
+ * that property all of them. Messages between hosts are read from their bytes in the second
+ * process; {@link WireCheckedScenariosTest} does so in all.
  */
 final class DeliveredScenariosTest {
-    private static final Path SCENARIOS = Path.of("../../scenarios");
-    static final Path DIGESTS = Path.of("src/test/resources/delivered/digests.txt");
-    static final Pattern KEPT = Pattern.compile(" variant | file \\S*(events|history)\\.");
     private static final Pattern README_DIGEST = Pattern.compile(" variant .* digest (\\w+)");
-    private static final Pattern EVENTS = Pattern.compile("(?m)^(\\S+) .* events (\\d+)$");
+    private static final int REPEATED_FILES = 4;
     private static final long REPEATED_EVENTS_MAX = 250_000;
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
     private static final List<String> FEW_RUNS =
             List.of("-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+    private static final boolean REWRITES = Boolean.getBoolean("golden.rewrite");
     private static final boolean REPEATS_ALL = "all".equals(System.getProperty("biplane.repeat"));
 
     /**
@@ -65,6 +63,8 @@ final class DeliveredScenariosTest {
 
     private static Process second;
 
+    private static List<Path> repeated;
+
     private static Path printed;
 
     /** All tests look at the same runs. */
@@ -73,7 +73,7 @@ final class DeliveredScenariosTest {
     @BeforeAll
     static void beginAllRuns() throws IOException {
         BiplaneEngine engine = new BiplaneEngine(false);
-        for (Path file : files().toList()) {
+        for (Path file : files()) {
             for (int seed = 1; seed <= SEEDS; seed++) {
                 Path own = folder.resolve("first").resolve(String.valueOf(RUNS.size()));
                 int ofSeed = seed;
@@ -88,38 +88,31 @@ final class DeliveredScenariosTest {
     }
 
     /**
-     * A tenth of the files, another one whenever a recorded digest changes. They are drawn from the
-     * shorter ones, at a quarter of the cost (docs/decisions/0400).
+     * Others whenever a recorded digest changes. They are drawn from the shorter ones, at a quarter
+     * of the cost (docs/decisions/0400).
      */
-    private static List<Path> drawnTenth() throws IOException {
-        SimRandom random = new SimRandom(Files.readString(DIGESTS).hashCode(), "wire-checked");
-        List<Path> files = new ArrayList<>(files().toList());
-        int tenth = (files.size() + 9) / 10;
-        Map<String, Long> events = recordedEvents();
-        files.removeIf(file ->
-                events.getOrDefault(file.getFileName().toString(), 0L) > REPEATED_EVENTS_MAX);
+    private static List<Path> drawn() throws IOException {
+        SimRandom random =
+                new SimRandom(Files.readString(DeliveredFiles.DIGESTS).hashCode(), "wire-checked");
+        List<Path> files = new ArrayList<>();
+        for (Path file : files()) {
+            if (DeliveredFiles.recordedEvents(file) <= REPEATED_EVENTS_MAX) {
+                files.add(file);
+            }
+        }
         List<Path> drawn = new ArrayList<>();
-        for (int left = tenth; left > 0; left--) {
+        while (drawn.size() < REPEATED_FILES) {
             drawn.add(files.remove(random.nextInt(files.size())));
         }
         return drawn;
-    }
-
-    /** Of all its variants, by the name of a file. */
-    private static Map<String, Long> recordedEvents() throws IOException {
-        Map<String, Long> events = new TreeMap<>();
-        EVENTS.matcher(Files.readString(DIGESTS))
-                .results()
-                .forEach(line ->
-                        events.merge(line.group(1), Long.valueOf(line.group(2)), Long::sum));
-        return events;
     }
 
     private static void startSecondProcess() throws IOException {
         List<String> arguments = new ArrayList<>();
         arguments.add(folder.resolve("second").toString());
         arguments.add(String.valueOf(SEEDS));
-        repeated().forEach(file -> arguments.add(file.toString()));
+        repeated = REPEATS_ALL ? files() : drawn();
+        repeated.forEach(file -> arguments.add(file.toString()));
         printed = folder.resolve("second.txt");
         second = ChildJvm.of(FingerprintPrinter.class, FEW_RUNS, arguments)
                 .redirectOutput(printed.toFile())
@@ -133,18 +126,12 @@ final class DeliveredScenariosTest {
         THREADS.shutdownNow();
     }
 
-    static Stream<Path> files() throws IOException {
-        try (Stream<Path> walk = Files.walk(SCENARIOS)) {
-            return walk
-                    .filter(path -> path.toString().endsWith(".yaml"))
-                    .sorted()
-                    .toList()
-                    .stream();
+    static List<Path> files() throws IOException {
+        List<Path> files = new ArrayList<>(DeliveredFiles.all());
+        if (!REWRITES && !REPEATS_ALL && SEEDS == 1) {
+            files.removeAll(DeliveredFiles.longAndUnchanged());
         }
-    }
-
-    private static List<Path> repeated() throws IOException {
-        return REPEATS_ALL ? files().toList() : drawnTenth();
+        return files;
     }
 
     @ParameterizedTest
@@ -161,7 +148,7 @@ final class DeliveredScenariosTest {
     @Test
     void a_second_process_repeats_runs_byte_for_byte() throws Exception {
         List<String> lines = new ArrayList<>();
-        for (Path file : repeated()) {
+        for (Path file : repeated) {
             for (int seed = 1; seed <= SEEDS; seed++) {
                 lines.addAll(FingerprintPrinter.lines(file, seed, run(file, seed)));
             }
@@ -180,19 +167,27 @@ final class DeliveredScenariosTest {
      */
     @Test
     void digests_events_and_histories_are_those_of_the_build_before() throws Exception {
+        List<Path> made = files();
         StringBuilder lines = new StringBuilder();
-        for (Path file : files().toList()) {
-            FingerprintPrinter.lines(file, 1, run(file, 1)).stream()
-                    .filter(line -> KEPT.matcher(line).find())
-                    .forEach(line -> lines.append(line).append('\n'));
+        for (Path file : DeliveredFiles.all()) {
+            List<String> ofFile = made.contains(file)
+                    ? DeliveredFiles.lines(file, run(file, 1))
+                    : DeliveredFiles.recordedLines(file);
+            ofFile.forEach(line -> lines.append(line).append('\n'));
         }
-        Golden.check(DIGESTS, lines.toString());
+        try {
+            Golden.check(DeliveredFiles.DIGESTS, lines.toString());
+        } finally {
+            if (REWRITES) {
+                Files.writeString(DeliveredFiles.LONG_FILES, DeliveredFiles.longFiles());
+            }
+        }
     }
 
     /** The digests that the README shows of its command are those of the command. */
     @Test
     void the_readme_shows_the_digests_of_its_run() throws Exception {
-        Path file = SCENARIOS.resolve("operations/drain.yaml");
+        Path file = DeliveredFiles.OF_THE_README;
         List<String> digests = FingerprintPrinter.lines(file, 1, run(file, 1)).stream()
                 .map(README_DIGEST::matcher)
                 .filter(Matcher::find)

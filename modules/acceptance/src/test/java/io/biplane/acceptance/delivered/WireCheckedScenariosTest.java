@@ -10,9 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Every delivered scenario is the recorded run when all messages are read from their bytes. */
 @Tag("nightly")
@@ -21,19 +19,13 @@ class WireCheckedScenariosTest {
     private Path folder;
 
     @ParameterizedTest
-    @MethodSource("io.biplane.acceptance.delivered.DeliveredScenariosTest#files")
+    @MethodSource("io.biplane.acceptance.delivered.DeliveredFiles#all")
     void when_messagesAreReadFromTheirBytes_then_theRunIsTheRecordedOne(Path file)
             throws Exception {
         RunFingerprint run =
                 RunFingerprint.of(new BiplaneEngine(true), file, 1, folder, Runnable::run);
-        List<String> recorded = Files.readAllLines(DeliveredScenariosTest.DIGESTS).stream()
-                .filter(line -> line.startsWith(file.getFileName() + " "))
-                .toList();
-        assertThat(recorded).isNotEmpty();
-        assertThat(FingerprintPrinter.lines(file, 1, run).stream()
-                        .filter(line ->
-                                DeliveredScenariosTest.KEPT.matcher(line).find())
-                        .toList())
-                .isEqualTo(recorded);
+        assertThat(DeliveredFiles.lines(file, run))
+                .isNotEmpty()
+                .isEqualTo(DeliveredFiles.recordedLines(file));
     }
 }
