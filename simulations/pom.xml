@@ -22,6 +22,20 @@
 
   <profiles>
     <profile>
+      <!-- An ordinary build has one seed of each test (docs/decisions/0427). Either profile below ends this one. -->
+      <id>one-seed</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><systemPropertyVariables><biplane.seeds>1</biplane.seeds></systemPropertyVariables></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile><id>thorough</id></profile>
+    <profile>
       <!-- More seeds than an ordinary build has are enough for both compilers (docs/decisions/0106). -->
       <id>many-seeds</id>
       <activation><property><name>biplane.seeds</name></property></activation>
