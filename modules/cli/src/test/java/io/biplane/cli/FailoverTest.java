@@ -122,6 +122,7 @@ final class FailoverTest {
      * 3.1 s with these seeds.
      */
     @Test
+    @Tag("slow")
     void a_range_is_served_soon_after_its_lease_is_taken() throws Exception {
         List<String> lines = rows("kill", 4);
         for (String lease : List.of("leader lease", "expiration lease", "epoch lease")) {

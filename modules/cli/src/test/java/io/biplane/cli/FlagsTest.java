@@ -176,6 +176,7 @@ class FlagsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_itIsQuiet_then_noRowIsPrinted_and_verbose_then_changesOfStateAre() throws Exception {
         assertThat(run(session(), 0, "-q").out())
                 .doesNotContain("ops/sec(inst)", "---")
@@ -226,6 +227,7 @@ class FlagsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_variantsRunTogether_then_nothingButTimeChanges() throws Exception {
         Path compared = Files.writeString(
                 folder.resolve("compared.yaml"),

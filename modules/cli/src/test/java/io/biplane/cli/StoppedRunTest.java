@@ -333,6 +333,7 @@ public class StoppedRunTest {
 
     /** From the set-up to the recovery behind the horizon. */
     @Test
+    @Tag("slow")
     void wherever_it_stops_all_reports_are_written() throws Exception {
         String file = file("dark", "horizon: 1200ms\n");
         List<Double> seconds = new ArrayList<>();

@@ -98,6 +98,7 @@ class SwarmFiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void a_statement_that_is_sent_with_no_seed_misses_it_too() throws Exception {
         assertThat(summary(
                         "{ at: 1s, pause: n1, for: 100ms }, { when: drained(n1), id: b, sql: SELECT 1 }",

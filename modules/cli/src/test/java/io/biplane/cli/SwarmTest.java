@@ -663,6 +663,7 @@ class SwarmTest {
      * tells of a key without a value, and invariants that forget what was acknowledged.
      */
     @Test
+    @Tag("slow")
     void a_gate_is_not_green_when_nobody_looks() throws Exception {
         Path file = outlastingItsOutage("leader_changed");
         String unchecked = Files.readString(file);

@@ -477,8 +477,19 @@ class ActionTest {
                 .contains(
                         "### Biplane: broken",
                         "    biplane replay scenarios/a.yaml --seed " + seed);
+    }
 
-        // Mended, and with a fault that never comes: one seed need not have them all.
+    /** With a fault that never comes: one seed need not have them all. */
+    @Test
+    @Tag("slow")
+    void when_aBrokenSeedIsMended_then_itsReplayIsGreenAndItIsKept() throws Exception {
+        Unpacked archive = Unpacked.into(
+                Files.createDirectory(folder.resolve("unpacked")),
+                Path.of(System.getProperty("biplane.archive")));
+        String seed = "3670769643";
+        Files.writeString(
+                Files.createDirectory(action.workspace().resolve("kept")).resolve("seeds"),
+                seed + "\tbound\tscenarios/a.yaml\n");
         Files.writeString(
                 action.workspace().resolve("scenarios/a.yaml"),
                 BROKEN.replace(

@@ -124,14 +124,14 @@ class ArchiveTest {
     @Test
     @Tag("slow")
     void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
-        assertRunOfTheSourceTree("operations", "drain", "virtualized=true");
+        assertRunOfTheSourceTree("operations", "drain", "virtualized=true", "virtualized=true");
     }
 
-    /** The shortest of the files whose stores are Chronicle Map's. */
+    /** A short file, with the stores of Chronicle Map: the engine changes no digest. */
     @Test
     void when_storesAreMadeOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree()
             throws Exception {
-        assertRunOfTheSourceTree("faults", "kill-leaseholder", "version=24.1");
+        assertRunOfTheSourceTree("faults", "hanging-disk", "only", "storage=chronicle");
     }
 
     /**
@@ -139,8 +139,9 @@ class ArchiveTest {
      * it. The digest is that of the same run from the source tree.
      *
      * @param variant one of the file's: the others would show nothing new here
+     * @param set what is set of the cluster to get it
      */
-    private void assertRunOfTheSourceTree(String kind, String name, String variant)
+    private void assertRunOfTheSourceTree(String kind, String name, String variant, String set)
             throws Exception {
         String expected = name + ".yaml seed 1 variant " + variant + " PASSED digest ";
         String digest = Files.readAllLines(
@@ -162,7 +163,7 @@ class ArchiveTest {
                         .resolve("scenarios/" + kind + "/" + name + ".yaml")
                         .toString(),
                 "--set",
-                "clusters.east." + variant);
+                "clusters.east." + set);
         assertThat(run.text()).contains("PASSED  " + name + "  seed=1").contains("trace " + digest);
         assertThat(run.code()).isZero();
         assertThat(empty.resolve("store/latest/report.html")).isRegularFile();

@@ -406,6 +406,7 @@ class OwnLoadTest {
     }
 
     @Test
+    @Tag("slow")
     void mistakes_pass_for_nothing_that_is_expected() {
         Launched launched = Launched.run(Hidden.class, folder, "biplane.shrink", "0");
 

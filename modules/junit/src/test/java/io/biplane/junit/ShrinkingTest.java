@@ -119,6 +119,7 @@ class ShrinkingTest {
     }
 
     @Test
+    @Tag("slow")
     void a_run_of_which_nothing_can_go_is_not_told_as_a_smaller_one() {
         assertThat(Launched.run(NothingToSpare.class, folder).messages())
                 .singleElement()

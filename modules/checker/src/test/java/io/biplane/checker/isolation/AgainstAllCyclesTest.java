@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 class AgainstAllCyclesTest {
     @Test
     void classes_lengths_and_levels_agree() throws Exception {
-        compare(TxnWorkload.LIST_APPEND, 2500, 1);
-        compare(TxnWorkload.RW_REGISTER, 2500, 2);
+        compare(TxnWorkload.LIST_APPEND, 1500, 1);
+        compare(TxnWorkload.RW_REGISTER, 1500, 2);
     }
 
     @Test

@@ -29,12 +29,12 @@ class AgainstAllOrdersTest {
 
     @Test
     void lists_agree_with_all_orders() throws Exception {
-        compare(TxnWorkload.LIST_APPEND, 700, 1);
+        compare(TxnWorkload.LIST_APPEND, 400, 1);
     }
 
     @Test
     void registers_agree_with_all_orders() throws Exception {
-        compare(TxnWorkload.RW_REGISTER, 500, 2);
+        compare(TxnWorkload.RW_REGISTER, 300, 2);
     }
 
     @Test

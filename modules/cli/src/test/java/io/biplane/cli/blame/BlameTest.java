@@ -105,6 +105,7 @@ class BlameTest {
 
     /** The clock goes on by a second at each look; after the first moment time is up. */
     @Test
+    @Tag("slow")
     void a_budget_that_ends_leaves_what_was_tried() throws Exception {
         long[] seconds = {0};
         Session session = new Session().with(() -> seconds[0]++ * 1_000_000_000L);
@@ -187,6 +188,7 @@ class BlameTest {
     }
 
     @Test
+    @Tag("slow")
     void one_future_does_not_show_that_all_fail() throws Exception {
         Path file = Files.writeString(
                 folder.resolve("always.yaml"), STILL.replaceAll("\\{ one_of.*", "3s"));

@@ -123,6 +123,7 @@ class BlamedInvariantTest {
 
     /** The node comes back while the cluster recovers for the final reads. */
     @Test
+    @Tag("slow")
     void an_invariant_that_breaks_behind_the_horizon_is_waited_for() throws Exception {
         assertThat(blame("1200ms"))
                 .startsWith("DurableStaysDurable: ")

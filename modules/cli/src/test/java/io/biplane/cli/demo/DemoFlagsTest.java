@@ -67,6 +67,7 @@ class DemoFlagsTest {
 
     /** The timeline runs while one watches, and the recording of it all is replayed. */
     @Test
+    @Tag("slow")
     void when_aScenarioIsServed_then_itsStepsHappenAndAreReplayed() throws IOException {
         Path scenario = Files.writeString(folder.resolve("story.yaml"), """
                 scenario: a short story

@@ -146,6 +146,7 @@ class PictureTest {
     }
 
     @Test
+    @Tag("slow")
     void of_a_run_that_crashed_it_is_told_what_went_before() throws Exception {
         ScenarioEngine losing = PictureTest::losingSyncs;
         String run = crashed(losing);
@@ -264,6 +265,7 @@ class PictureTest {
     }
 
     @Test
+    @Tag("slow")
     void whoever_is_followed_is_drawn_alone() throws Exception {
         String run = run(REAL, 0, """
                 timeline: [{ at: 1s, transfer_lease: { range: main.kv, to: n2 } }]
@@ -311,6 +313,7 @@ class PictureTest {
     }
 
     @Test
+    @Tag("slow")
     void of_operations_that_begin_at_one_instant_the_slowest_is_drawn() throws Exception {
         String run = runWhole(REAL, 1, """
                 scenario: c

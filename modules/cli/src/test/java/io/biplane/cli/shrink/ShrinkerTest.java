@@ -28,6 +28,7 @@ import io.biplane.testbed.runner.shrink.Size;
 import io.biplane.testbed.runner.shrink.Size.Operation;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -404,6 +405,7 @@ class ShrinkerTest {
 
     /** Tried at the same time, of several that fail the first has to count. */
     @Test
+    @Tag("slow")
     void the_number_of_threads_changes_nothing() throws Exception {
         ScenarioEngine engine =
                 engine(ShrinkerTest::needsTwoStepsAndAWrite, scenario -> has(scenario, "apart"));

@@ -98,6 +98,7 @@ class CoordinatorTest {
 
     /** Seen to fail while a result was one message: it was dropped, and the swarm never ended. */
     @Test
+    @Tag("slow")
     @Timeout(60)
     void a_result_that_is_longer_than_a_message_arrives(@TempDir Path spool) throws Exception {
         SwarmRun run =

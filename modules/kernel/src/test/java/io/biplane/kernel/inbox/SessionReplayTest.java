@@ -13,6 +13,7 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.SplittableRandom;
 /** Random sessions with input from outside are what they were when they are repeated. */
 class SessionReplayTest {
     private static final long MS = 1_000_000;
-    private static final int SEEDS = 1_000;
     /** Ends of the stretches between which control code acts. */
     private static final long[] STRETCHES = {300 * MS, 301 * MS, 900 * MS};
 
@@ -192,9 +192,19 @@ class SessionReplayTest {
 
     @Test
     void when_aSessionIsRepeatedUnpacedOrAtTheControls_then_everythingHappensAsItDid() {
+        repeatSessions(250);
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aThousandSessionsAreRepeated_then_everythingHappensAsItDid() {
+        repeatSessions(1_000);
+    }
+
+    private void repeatSessions(int seeds) {
         int inputs = 0;
         int amidTheirInstant = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= seeds; seed++) {
             boolean hasActor = seed % 50 == 0;
             try (World live = new World(seed, hasActor);
                     World again = new World(seed, hasActor);
@@ -220,8 +230,8 @@ class SessionReplayTest {
             }
         }
         // The sessions are of the kind that an instant alone cannot repeat.
-        assertThat(inputs).isGreaterThan(3 * SEEDS);
-        assertThat(amidTheirInstant).isGreaterThan(SEEDS / 2);
+        assertThat(inputs).isGreaterThan(3 * seeds);
+        assertThat(amidTheirInstant).isGreaterThan(seeds / 2);
     }
 
     /** Whether something else happened after it at its instant. */

@@ -169,6 +169,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = 5)
     void when_theSameSeedRunsTwice_then_theDigestsAreEqual(long seed) {
         List<Long> digests = new ArrayList<>();

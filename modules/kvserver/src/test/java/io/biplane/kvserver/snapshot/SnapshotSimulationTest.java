@@ -215,6 +215,7 @@ class SnapshotSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void when_everyTenthParcelIsLost_then_itStillArrives() {
         try (KvCluster cluster = loaded()) {
             Counters counters = new Counters(cluster);

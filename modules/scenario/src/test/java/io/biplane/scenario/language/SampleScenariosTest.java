@@ -40,7 +40,18 @@ class SampleScenariosTest {
     @ParameterizedTest
     @MethodSource("files")
     void when_aScenarioIsExpanded_then_theCopyBindsToTheSameScenario(Path file) throws Exception {
-        for (long seed = 1; seed <= 3; seed++) {
+        assertCopiesBind(file, 1);
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @MethodSource("files")
+    void when_aScenarioIsExpandedWithMoreSeeds_then_eachCopyDoes(Path file) throws Exception {
+        assertCopiesBind(file, 3);
+    }
+
+    private static void assertCopiesBind(Path file, int seeds) throws Exception {
+        for (long seed = 1; seed <= seeds; seed++) {
             ScenarioFile original = ScenarioFile.load(file, Overrides.NONE);
             String expanded = original.expanded(seed);
             ScenarioFile copy = ScenarioFile.parse(file.toString(), expanded, Overrides.NONE);

@@ -67,6 +67,7 @@ class LogicFilesTest {
 
     /** Each statement that is a transaction of its own fails once, at its commit or before. */
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("files")
     void when_everyStatementIsRestartedOnce_then_resultsAreTheSame(Path file) {
         String name = file.getFileName().toString();

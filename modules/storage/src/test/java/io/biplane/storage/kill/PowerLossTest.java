@@ -155,6 +155,7 @@ class PowerLossTest {
      * is laid into a folder and opened.
      */
     @Test
+    @Tag("slow")
     void when_powerIsLostBehindSomeCallsOfStoresInFiles_then_whatWasForcedIsThere()
             throws IOException {
         losePowerOfFiles(5);

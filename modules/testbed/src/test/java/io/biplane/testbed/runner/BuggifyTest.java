@@ -10,6 +10,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.driven.Driver;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -58,6 +59,7 @@ class BuggifyTest {
      * {@code sql.catalog_forgotten} stood where statements hardly ever come.
      */
     @Test
+    @Tag("slow")
     void every_point_fires_and_every_promise_holds() throws Exception {
         Set<String> missing = Arrays.stream(BuggifyPoint.values())
                 .map(BuggifyPoint::word)
