@@ -19,20 +19,24 @@ public final class GarbageCollection {
     /** Looks within a shorter time to live. Our choice. */
     private static final int LOOKS = 4;
 
-    /**
-     * Versions are kept so much longer than they can be read: the next leaseholder's clock may be
-     * behind by the largest offset that clocks may have. Our choice: twice its default.
-     */
-    private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The least time that versions are kept longer than they can be read. Our choice. */
+    private static final long MARGIN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
     private final long ttlNanos;
+
+    /** The next leaseholder's clock may be behind. Our choice: twice what clocks may differ. */
+    private final long marginNanos;
 
     /** In virtual time since the beginning; nothing is old enough before. */
     private long dueAtNanos;
 
-    /** @param ttlNanos what was overwritten longer ago goes; above 0 */
-    public GarbageCollection(long ttlNanos) {
+    /**
+     * @param ttlNanos what was overwritten longer ago goes; above 0
+     * @param maxOffsetNanos how far any two clocks may be apart
+     */
+    public GarbageCollection(long ttlNanos, long maxOffsetNanos) {
         this.ttlNanos = ttlNanos;
+        this.marginNanos = Math.max(MARGIN_NANOS_MIN, 2 * maxOffsetNanos);
         this.dueAtNanos = ttlNanos + intervalNanos();
     }
 
@@ -53,7 +57,7 @@ public final class GarbageCollection {
      */
     public Timestamp look(long nowNanos, Timestamp now) {
         dueAtNanos = nowNanos + intervalNanos();
-        return now.plusNanos(-ttlNanos - MARGIN_NANOS);
+        return now.plusNanos(-ttlNanos - marginNanos);
     }
 
     /** Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. */

@@ -101,7 +101,8 @@ final class Requests {
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
         this.garbage = new GarbageCollection(
-                context.node().settings().config().replication().gcTtlNanos());
+                context.node().settings().config().replication().gcTtlNanos(),
+                context.node().settings().config().maxOffsetNanos());
         this.evaluator = new BatchEvaluator(
                 context.engine(),
                 context.range(),

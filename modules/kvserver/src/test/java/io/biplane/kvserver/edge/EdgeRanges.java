@@ -85,7 +85,8 @@ final class EdgeRanges {
                         engine,
                         id,
                         kept::commitRecordNanos,
-                        new GarbageCollection(kept.gcTtlNanos()),
+                        new GarbageCollection(
+                                kept.gcTtlNanos(), KvConfig.defaults().maxOffsetNanos()),
                         at -> Optional.empty()));
     }
 

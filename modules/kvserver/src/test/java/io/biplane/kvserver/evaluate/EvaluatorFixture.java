@@ -35,7 +35,7 @@ final class EvaluatorFixture {
             engine,
             RANGE.id(),
             () -> KEEP_NANOS,
-            new GarbageCollection(TTL_NANOS),
+            new GarbageCollection(TTL_NANOS, 0),
             at -> java.util.Optional.empty());
     private long wallNanos = 1_000_000_000L;
     private final HybridClock clock = new HybridClock(() -> wallNanos, Long.MAX_VALUE);
