@@ -105,11 +105,32 @@ public final class SetChecker {
                 report.undecided(operation.describe() + " is no list of elements");
             }
         }
+        Optional<Operation> refused = refusedAdd(operations);
+        if (refused.isPresent()) {
+            report.undecided(refused.get().describe()
+                    + " is ok with false, and nobody else has added that; if it was refused, its"
+                    + " type is fail");
+            return report.verdict("reads");
+        }
         reads.forEach(read -> judgeElements(read, elements, report));
         judgeMissing(reads, elements, toleratesStale, report);
         untilSeen(elements, report);
         judgeStaying(reads, elements, report);
         return report.verdict("reads");
+    }
+
+    /** Behind another add, {@code false} says that the element was there; alone it cannot. */
+    private static Optional<Operation> refusedAdd(List<Operation> operations) {
+        Set<Object> added = new LinkedHashSet<>();
+        List<Operation> denied = new ArrayList<>();
+        for (Operation operation : operations) {
+            if (operation.f().equals("add") && operation.isOkButFalse()) {
+                denied.add(operation);
+            } else if (operation.f().equals("add") && operation.isPossible()) {
+                added.add(operation.input());
+            }
+        }
+        return denied.stream().filter(add -> !added.contains(add.input())).findFirst();
     }
 
     private static Element element(Map<Object, Element> elements, Object name) {
