@@ -103,7 +103,10 @@ class SwarmMishapsTest {
                 "written.yaml",
                 TINY.replace("overall:", "as_written: { before: { kv.max: < 1us } }, overall:"));
 
-        told(0, written, "--seeds=1", "--gate", "--repeat=0");
+        assertThat(told(0, written, "--seeds=1", "--gate", "--repeat=0"))
+                .contains("does not judge what stands under 'as_written' in " + written + ";");
+        assertThat(told(0, file("plain.yaml", TINY), "--seeds=1", "--repeat=0"))
+                .doesNotContain("as_written");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
@@ -99,6 +100,7 @@ public final class SwarmCommand implements Callable<Integer> {
             return ExitCode.BAD_SCENARIO.number();
         }
         scenarios.forEach(scenario -> Problems.printNotes(scenario, environment));
+        tellWhatIsLeftOut(scenarios);
         SwarmRunner.Changes changes = new SwarmRunner.Changes(
                 with(scenarioFlags.again()), with(scenarioFlags.arguments()));
         return new SwarmRunner(environment, flags, consoleFlags, changes)
@@ -183,5 +185,24 @@ public final class SwarmCommand implements Callable<Integer> {
             case INTERRUPTED -> "INTERRUPTED";
             case BAD_SCENARIO, USAGE -> throw new IllegalArgumentException("" + code);
         };
+    }
+
+    /** Else a green gate would seem to vouch for all that its files expect. */
+    private void tellWhatIsLeftOut(List<ScenarioFile> scenarios) {
+        List<String> names = scenarios.stream()
+                .filter(ScenarioFile::hasAsWritten)
+                .map(ScenarioFile::file)
+                .toList();
+        if (!names.isEmpty()) {
+            String where =
+                    names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
+            environment
+                    .err()
+                    .print(Visible.lines(
+                                    "biplane: a swarm does not judge what stands under 'as_written' in "
+                                            + where + "; 'biplane run FILE --seeds A..B' does")
+                            + "\n");
+            environment.err().flush();
+        }
     }
 }

@@ -244,6 +244,11 @@ public final class ScenarioFile {
         return with(SwarmExpectations::withoutAsWritten);
     }
 
+    /** Whether it expects anything that a swarm leaves out. */
+    public boolean hasAsWritten() {
+        return variants.stream().anyMatch(one -> SwarmExpectations.hasAsWritten(one.tree()));
+    }
+
     private ScenarioFile with(UnaryOperator<Tree> change) {
         List<Variants.Of> all = variants.stream()
                 .map(one -> new Variants.Of(one.variant(), change.apply(one.tree())))

@@ -24,6 +24,10 @@ final class SwarmExpectations {
         return withoutAsWritten(withoutSometimes(file));
     }
 
+    static boolean hasAsWritten(Tree file) {
+        return file.at(EXPECT, AS_WRITTEN).isPresent();
+    }
+
     static Tree withoutAsWritten(Tree file) {
         return changed(file, SwarmExpectations::rest);
     }
