@@ -31,11 +31,11 @@
     <module>modules/scenario</module>
     <module>modules/testbed</module>
     <module>modules/report</module>
-    <module>modules/acceptance</module>
     <module>modules/junit</module>
     <module>modules/gateway</module>
     <module>modules/clustered</module>
     <module>modules/cli</module>
+    <module>modules/acceptance</module>
     <module>modules/dist</module>
     <module>modules/architecture</module>
     <module>modules/bench</module>

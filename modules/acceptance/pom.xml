@@ -9,7 +9,7 @@
   </parent>
   <artifactId>biplane-acceptance</artifactId>
   <name>Biplane :: acceptance</name>
-  <description>Whole runs as tests: the golden runs and the delivered scenarios</description>
+  <description>Whole runs as tests: the golden runs, the delivered scenarios and the swarm gate</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

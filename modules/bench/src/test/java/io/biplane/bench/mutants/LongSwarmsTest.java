@@ -16,39 +16,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The swarm gate of this project's own build: the four scenarios that look for any bug hold without
- * one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the journal
- * are made, leases move, a node drains, a version is finalized, and the canaries are found. A
- * number of seeds and no budget, so that a slow machine comes to the same verdict.
- *
- * <p>Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
- * replicas of an ended process remembered.
+ * Swarms of the files that look for bugs find none while none is planted. These are too long for
+ * each build, whose gate is in {@code acceptance}.
  */
-class SwarmGateTest {
+class LongSwarmsTest {
     private static final String FILES = "src/main/resources/";
 
     @TempDir
     private Path folder;
-
-    @Test
-    void the_scenarios_that_look_for_bugs_find_none() throws Exception {
-        assertThat(gate(
-                        "../../scenarios/faults/standard.yaml",
-                        FILES + "dense.yaml",
-                        FILES + "mixed.yaml",
-                        FILES + "records.yaml",
-                        "--seeds=1..7",
-                        "--floor=snapshot_sent=1",
-                        "--floor=log.cut_early=1",
-                        "--floor=journal.snapshot_early=1",
-                        "--floor=lease_transferred=1",
-                        "--floor=drained=1",
-                        "--floor=version_finalized=1"))
-                .contains("HELD  28 of 28 runs");
-        assertThat(folder.resolve("store/latest/summary.html"))
-                .content()
-                .contains("Outages by phase", "<td>during kill</td>");
-    }
 
     /** What has been wrong of late lay between two mechanisms, each of which held alone. */
     @Test
