@@ -93,9 +93,18 @@ public final class SetChecker {
         Report report = new Report(toleratesStale ? "set-eventual" : "set");
         Map<Object, Element> elements = new LinkedHashMap<>();
         List<Operation> reads = new ArrayList<>();
+        Set<Object> added = possiblyAdded(operations);
         for (Operation operation : operations) {
             if (operation.f().equals("add")) {
-                element(elements, operation.input()).add(operation);
+                // Beside another add, false says that the element was there; alone it cannot.
+                boolean isUnclear = operation.isOkButFalse() && !added.contains(operation.input());
+                if (isUnclear) {
+                    report.undecided(operation.describe()
+                            + " is ok with false, and nobody else has added that; if it was"
+                            + " refused, its type is fail");
+                }
+                element(elements, operation.input())
+                        .add(isUnclear ? operation.forgotten() : operation);
             } else if (!operation.f().equals("read")) {
                 report.undecided(operation.describe() + " is neither add nor read");
                 return report.verdict("reads");
@@ -105,13 +114,6 @@ public final class SetChecker {
                 report.undecided(operation.describe() + " is no list of elements");
             }
         }
-        Optional<Operation> refused = refusedAdd(operations);
-        if (refused.isPresent()) {
-            report.undecided(refused.get().describe()
-                    + " is ok with false, and nobody else has added that; if it was refused, its"
-                    + " type is fail");
-            return report.verdict("reads");
-        }
         reads.forEach(read -> judgeElements(read, elements, report));
         judgeMissing(reads, elements, toleratesStale, report);
         untilSeen(elements, report);
@@ -119,18 +121,16 @@ public final class SetChecker {
         return report.verdict("reads");
     }
 
-    /** Behind another add, {@code false} says that the element was there; alone it cannot. */
-    private static Optional<Operation> refusedAdd(List<Operation> operations) {
+    private static Set<Object> possiblyAdded(List<Operation> operations) {
         Set<Object> added = new LinkedHashSet<>();
-        List<Operation> denied = new ArrayList<>();
         for (Operation operation : operations) {
-            if (operation.f().equals("add") && operation.isOkButFalse()) {
-                denied.add(operation);
-            } else if (operation.f().equals("add") && operation.isPossible()) {
+            if (operation.f().equals("add")
+                    && operation.isPossible()
+                    && !operation.isOkButFalse()) {
                 added.add(operation.input());
             }
         }
-        return denied.stream().filter(add -> !added.contains(add.input())).findFirst();
+        return added;
     }
 
     private static Element element(Map<Object, Element> elements, Object name) {

@@ -142,6 +142,8 @@ class DomainCheckersTest {
                 "0 add 1 1 0 1 ok                                                         | unknown",
                 "0 add 1 false 0 1 ok / 1 read null [] 2 3 ok                             | unknown",
                 "0 add 1 false 0 1 ok / 1 read null [1] 2 3 ok                            | unknown",
+                "0 add 1 false 0 1 ok / 0 add 2 2 2 3 ok / 1 read null [] 4 5 ok          | lost",
+                "0 add 1 false 0 1 ok / 0 add 2 2 2 3 ok / 1 read null [2] 4 5 ok         | unknown",
                 "0 add 1 true 0 1 ok / 0 add 1 false 2 3 ok / 1 read null [1] 4 5 ok      | ",
                 "0 add 1 1 0 1 info / 1 add 1 false 2 3 ok / 1 read null [] 4 5 ok        | lost",
                 "0 add 1 1 0 1 ok   / 1 read null 7 2 3 ok                                | unknown",
