@@ -43,6 +43,12 @@ public record CliEnvironment(
         NEVER
     }
 
+    /** Prints a line of the command's own to standard error, at once. */
+    public void tell(String text) {
+        err.print("biplane: " + text + "\n");
+        err.flush();
+    }
+
     /** A variable that is set and not empty. */
     public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());

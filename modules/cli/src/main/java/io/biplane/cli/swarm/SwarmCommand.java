@@ -196,13 +196,8 @@ public final class SwarmCommand implements Callable<Integer> {
         if (!names.isEmpty()) {
             String where =
                     names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
-            environment
-                    .err()
-                    .print(Visible.lines(
-                                    "biplane: a swarm does not judge what stands under 'as_written' in "
-                                            + where + "; 'biplane run FILE --seeds A..B' does")
-                            + "\n");
-            environment.err().flush();
+            environment.tell("a swarm does not judge what stands under 'as_written' in "
+                    + Visible.lines(where) + "; 'biplane run FILE --seeds A..B' does");
         }
     }
 }

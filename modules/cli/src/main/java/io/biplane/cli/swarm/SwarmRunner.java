@@ -157,19 +157,20 @@ final class SwarmRunner {
                 && !(flags.isGate() && (isLate || Repetition.missing(swarm) > 0));
         String goOn = "go on with --resume " + ShellWord.of(journal.path().getParent());
         if (code == ExitCode.INTERRUPTED) {
-            tell(goOn);
+            environment.tell(goOn);
         } else if (isWhole) {
             journal.end();
         } else if (isCut) {
-            tell("--budget has ended; " + goOn);
+            environment.tell("--budget has ended; " + goOn);
         }
     }
 
     private Confirming confirming(Swarm asked, Plan plan, RunFolder folder, long until) {
         FreshProcess process = new FreshProcess(() -> environment.interruption().isRequested()
                 || environment.nanos().getAsLong() - FreshProcess.SPARE_NANOS > until);
+        List<String> arguments = changes.arguments();
         return new Confirming(
-                asked, plan.order(), changes.arguments(), folder.path(), process, this::tell);
+                asked, plan.order(), arguments, folder.path(), process, environment::tell);
     }
 
     /** @param isLate whether the budget has ended; of a search, the part of it that is for runs */
@@ -225,9 +226,10 @@ final class SwarmRunner {
         }
         Path earlier = flags.resume().get();
         Journal journal = Journal.in(earlier);
-        List<SwarmRun> known = journal.read(order.id(), numbers.keySet(), this::tell).stream()
-                .filter(orders::isWhole)
-                .toList();
+        List<SwarmRun> known =
+                journal.read(order.id(), numbers.keySet(), environment::tell).stream()
+                        .filter(orders::isWhole)
+                        .toList();
         // With which run a class budget ends depends on the order.
         Map<Integer, List<Long>> first =
                 flags.classBudget() == ClassBudget.NONE ? first(corpus, numbers) : new TreeMap<>();
@@ -239,12 +241,12 @@ final class SwarmRunner {
     private Map<Integer, List<Long>> first(Corpus corpus, Map<String, Integer> numbers)
             throws IOException {
         Map<Integer, List<Long>> first = new TreeMap<>();
-        Collection<Corpus.Entry> entries =
-                corpus.toRun(numbers.keySet(), changes.ofFiles(), flags.explores(), this::tell);
+        Collection<Corpus.Entry> entries = corpus.toRun(
+                numbers.keySet(), changes.ofFiles(), flags.explores(), environment::tell);
         for (Corpus.Entry broken : entries) {
             first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
         }
-        corpus.warningOfBuilds(entries, buildId()).ifPresent(this::tell);
+        corpus.warningOfBuilds(entries, buildId()).ifPresent(environment::tell);
         return first;
     }
 
@@ -317,13 +319,8 @@ final class SwarmRunner {
     }
 
     private void tellSpent(FailureClass failure) {
-        tell("--class-budget " + flags.classBudget() + " is used up, and no more runs are made: "
-                + failure);
-    }
-
-    private void tell(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
+        environment.tell("--class-budget " + flags.classBudget()
+                + " is used up, and no more runs are made: " + failure);
     }
 
     private LiveConsole.Options options() {

@@ -84,21 +84,23 @@ public final class WorkerCommand implements Callable<Integer> {
                     + " is the swarm's address; leave the port out");
         }
         if (!settings.coordinator().isKnown()) {
-            tell("this machine knows no host '" + settings.coordinator().host() + "' so far");
+            environment.tell(
+                    "this machine knows no host '" + settings.coordinator().host() + "' so far");
         }
         if (settings.bind().isLoopback() && !settings.coordinator().isLoopback()) {
             throw CommandFailure.usage("a swarm at " + settings.coordinator()
                     + " cannot answer to " + settings.bind().host()
                     + "; give --bind the address under which it reaches this machine");
         }
-        SwarmWorker worker = new SwarmWorker(settings, new OrderedRuns(environment), this::tell);
-        tell("looking for a swarm at " + settings.coordinator());
+        SwarmWorker worker =
+                new SwarmWorker(settings, new OrderedRuns(environment), environment::tell);
+        environment.tell("looking for a swarm at " + settings.coordinator());
         try (Interruption.Polling polling = environment.interruption().poll()) {
             SwarmWorker.Ending ending =
                     worker.run(() -> environment.interruption().isRequested());
             return switch (ending) {
                 case OVER -> {
-                    tell("the swarm is over");
+                    environment.tell("the swarm is over");
                     yield ExitCode.OK.number();
                 }
                 case REFUSED -> ExitCode.USAGE.number();
@@ -119,10 +121,5 @@ public final class WorkerCommand implements Callable<Integer> {
         } catch (IllegalArgumentException wrong) {
             throw CommandFailure.usage(flag + ": " + wrong.getMessage());
         }
-    }
-
-    private void tell(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
     }
 }
