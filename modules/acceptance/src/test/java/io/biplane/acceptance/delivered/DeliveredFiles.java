@@ -50,10 +50,10 @@ final class DeliveredFiles {
         return files;
     }
 
-    /** What {@link #LONG_FILES} holds when it is written now. */
-    static String longFiles() throws IOException {
+    /** What {@link #LONG_FILES} holds of files whose runs have just passed. */
+    static String longFiles(List<Path> passed) throws IOException {
         StringBuilder lines = new StringBuilder();
-        for (Path file : all()) {
+        for (Path file : passed) {
             if (!file.equals(OF_THE_README) && recordedEvents(file) > SHORT_EVENTS_MAX) {
                 lines.append(nameAndChecksum(file)).append('\n');
             }

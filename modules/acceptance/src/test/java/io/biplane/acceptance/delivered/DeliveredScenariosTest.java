@@ -179,9 +179,21 @@ final class DeliveredScenariosTest {
             Golden.check(DeliveredFiles.DIGESTS, lines.toString());
         } finally {
             if (REWRITES) {
-                Files.writeString(DeliveredFiles.LONG_FILES, DeliveredFiles.longFiles());
+                Files.writeString(DeliveredFiles.LONG_FILES, DeliveredFiles.longFiles(passed()));
             }
         }
+    }
+
+    /** A long file that fails stays in each build, also when its run is recorded. */
+    private static List<Path> passed() throws Exception {
+        List<Path> passed = new ArrayList<>();
+        for (Path file : files()) {
+            RunFingerprint run = run(file, 1);
+            if (run.ending() == Ending.PASSED && run.complaints().isEmpty()) {
+                passed.add(file);
+            }
+        }
+        return passed;
     }
 
     /** The digests that the README shows of its command are those of the command. */
