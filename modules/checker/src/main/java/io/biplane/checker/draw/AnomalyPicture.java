@@ -64,10 +64,11 @@ public final class AnomalyPicture {
         line(
                 "<text x=\"10\" y=\"20\" font-weight=\"bold\">%s</text>",
                 escape((anomaly.kind() + "   " + anomaly.subject()).strip()));
-        layout.lanes()
-                .forEach((process, lane) -> line(
-                        "<text x=\"10\" y=\"%d\">process %d</text>",
-                        layout.laneTop(lane) + 16, process));
+        for (int lane = 0; lane < layout.lanes().size(); lane++) {
+            line(
+                    "<text x=\"10\" y=\"%d\">process %d</text>",
+                    layout.laneTop(lane) + 16, layout.lanes().get(lane));
+        }
         ending();
         shown.forEach(this::bar);
         arrows();
@@ -148,13 +149,15 @@ public final class AnomalyPicture {
             }
             boolean isDown = layout.top(to) > layout.top(from);
             boolean isAlong = layout.top(to) == layout.top(from);
+            // Within a lane the way back spans the way there.
+            boolean isBack = isAlong && layout.middle(to) < layout.middle(from);
             int side = isDown ? 14 : -14;
-            int x = layout.middle(from) + side;
-            int toX = layout.middle(to) + side;
+            int x = layout.middle(from) + (isAlong ? 14 : side);
+            int toX = layout.middle(to) + (isAlong ? -14 : side);
             int y = layout.top(from) + (isDown ? Layout.BAR : 0);
             int toY = layout.top(to) + (isDown || isAlong ? 0 : Layout.BAR);
-            int bendX = (x + toX) / 2 + 2 * side;
-            int bendY = (y + toY) / 2 - (isAlong ? 46 : 0);
+            int bendX = (x + toX) / 2 + (isAlong ? 0 : 2 * side);
+            int bendY = (y + toY) / 2 - (isBack ? 64 : isAlong ? 22 : 0);
             line(
                     "<path d=\"M%d,%d Q%d,%d %d,%d\" fill=\"none\" stroke=\"#b00020\""
                             + " stroke-width=\"1.5\" marker-end=\"url(#head)\"/>",

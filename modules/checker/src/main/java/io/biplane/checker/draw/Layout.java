@@ -31,8 +31,10 @@ final class Layout {
 
     /** Event index to column. */
     private final Map<Long, Integer> columns = new LinkedHashMap<>();
-    /** Process to lane. */
-    private final Map<Long, Integer> lanes = new LinkedHashMap<>();
+    /** The process of each lane. */
+    private final List<Long> lanes = new ArrayList<>();
+
+    private final Map<Operation, Integer> laneOf = new LinkedHashMap<>();
     /** Left edges of the columns, and of the one after the last. */
     private final int[] edges;
 
@@ -49,18 +51,40 @@ final class Layout {
     Layout(List<Operation> shown, long lastEvent, List<Operation> legible, boolean hasArrows) {
         this.lane = hasArrows ? WIDE_LANE : LANE;
         TreeSet<Long> indexes = new TreeSet<>();
-        TreeMap<Long, Boolean> processes = new TreeMap<>();
+        TreeMap<Long, List<Operation>> processes = new TreeMap<>();
         indexes.add(lastEvent);
         for (Operation operation : shown) {
             indexes.add(operation.span().invokeIndex());
             if (operation.span().returnIndex() != Operation.Span.NEVER) {
                 indexes.add(operation.span().returnIndex());
             }
-            processes.put(operation.process(), true);
+            processes
+                    .computeIfAbsent(operation.process(), process -> new ArrayList<>())
+                    .add(operation);
         }
         indexes.forEach(index -> columns.put(index, columns.size()));
-        processes.keySet().forEach(process -> lanes.put(process, lanes.size()));
+        processes.forEach(this::addLanes);
         this.edges = edges(legible);
+    }
+
+    /**
+     * Operations of a process overlap behind one without an answer, and where clocks may be off.
+     */
+    private void addLanes(long process, List<Operation> operations) {
+        List<Integer> ends = new ArrayList<>();
+        for (Operation operation : operations) {
+            int begin = columns.get(operation.span().invokeIndex());
+            int free = 0;
+            while (free < ends.size() && ends.get(free) > begin) {
+                free++;
+            }
+            if (free == ends.size()) {
+                ends.add(0);
+            }
+            ends.set(free, endColumn(operation));
+            laneOf.put(operation, lanes.size() + free);
+        }
+        ends.forEach(end -> lanes.add(process));
     }
 
     private int[] edges(List<Operation> legible) {
@@ -88,7 +112,8 @@ final class Layout {
         return end == Operation.Span.NEVER ? columns.size() : columns.get(end);
     }
 
-    Map<Long, Integer> lanes() {
+    /** The process of each lane. */
+    List<Long> lanes() {
         return lanes;
     }
 
@@ -118,7 +143,7 @@ final class Layout {
     }
 
     int top(Operation operation) {
-        return laneTop(lanes.get(operation.process()));
+        return laneTop(laneOf.get(operation));
     }
 
     int laneTop(int number) {
@@ -141,7 +166,7 @@ final class Layout {
     }
 
     private static String raw(Operation operation) {
-        if (operation.f().equals("txn")) {
+        if (operation.f().equals("txn") || operation.f().isEmpty() && isSteps(operation.input())) {
             Object steps = operation.isOk() ? operation.output() : operation.input();
             return "T" + operation.span().invokeIndex() + " " + steps(steps);
         }
@@ -149,6 +174,10 @@ final class Layout {
         return operation.isOk() && !operation.output().equals(operation.input())
                 ? text + " -> " + operation.output()
                 : text;
+    }
+
+    private static boolean isSteps(Object value) {
+        return value instanceof List<?> steps && steps.stream().allMatch(List.class::isInstance);
     }
 
     private static String steps(Object value) {

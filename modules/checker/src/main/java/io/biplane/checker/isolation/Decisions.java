@@ -61,14 +61,18 @@ final class Decisions {
         levels.remove(required);
         levels.add(0, required);
         for (Level level : levels) {
-            boolean isDecided = open.contains(level)
-                    || isHolding(level)
-                    || findings.violated().stream().anyMatch(level::includes);
-            if (!isDecided) {
+            if (!open.contains(level) && !isSettled(level)) {
                 VersionOrders.Budget own = level == required ? budget : budget.small();
                 level.cycles().ifPresent(rule -> decide(level, rule, level == required, own));
             }
         }
+        // A stronger level forbids more orders, so that one may be found sooner for it.
+        open.removeIf(this::isSettled);
+        ofRequired = ofRequired.filter(left -> !isSettled(required));
+    }
+
+    private boolean isSettled(Level level) {
+        return isHolding(level) || findings.violated().stream().anyMatch(level::includes);
     }
 
     /** Whether some order of versions was found that a level allows. */

@@ -98,7 +98,8 @@ final class Findings {
         long last = 0;
         for (Operation operation : operations) {
             Operation.Span span = operation.span();
-            last = Math.max(last, operation.isOk() ? span.returnIndex() : span.invokeIndex());
+            boolean hasOutcome = operation.isOk() || !operation.isPossible();
+            last = Math.max(last, hasOutcome ? span.returnIndex() : span.invokeIndex());
         }
         return last;
     }

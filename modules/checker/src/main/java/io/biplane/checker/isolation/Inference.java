@@ -5,6 +5,8 @@ import io.biplane.checker.order.CycleRule;
 import io.biplane.checker.order.VersionedKey;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** What one kind of workload tells about its transactions. */
 interface Inference {
@@ -45,4 +47,13 @@ interface Inference {
 
     /** Why there is an edge, as a clause: {@code T1 appended 3 to x, which T2 read}. */
     String because(Txn from, Txn to, int kind);
+
+    /** The keys of which one transaction's version is known to follow another's directly. */
+    Set<Object> overwritten(Txn from, Txn to);
+
+    /** Those of whom each shows by a read that one transaction overwrote another. */
+    Stream<Txn> readersOfOrder(Txn from, Txn to);
+
+    /** Those who read something that a transaction wrote. */
+    Stream<Txn> readersOf(Txn writer);
 }

@@ -159,7 +159,7 @@ public final class IsolationChecker {
         CycleSearch search = new CycleSearch(onCycles.build(nodes), budget);
         Map<String, Cycle> found = new LinkedHashMap<>();
         for (Pattern pattern : Classes.ofData()) {
-            keep(search.shortest(pattern), found);
+            keep(search.shortest(pattern), proofs, found);
         }
         for (int order : new int[] {Edges.SESSION, Edges.REALTIME}) {
             TimeOrder time = Orders.byTime(transactions, nodes, order);
@@ -168,12 +168,12 @@ public final class IsolationChecker {
                 Optional<Automaton> closure = order == Edges.SESSION
                         ? Optional.of(Classes.closures(order).get(i))
                         : Optional.empty();
-                keep(search.shortest(time, paths.get(i), closure), found);
+                keep(search.shortest(time, paths.get(i), closure), proofs, found);
             }
         }
         found.forEach((kind, cycle) -> findings.add(proofs.anomaly(cycle, kind)));
-        boolean isOfUnknown =
-                found.values().stream().anyMatch(cycle -> !name(cycle).equals(Classes.name(cycle)));
+        boolean isOfUnknown = found.values().stream()
+                .anyMatch(cycle -> !proofs.name(cycle).equals(Classes.name(cycle)));
         if (isOfUnknown && !found.containsKey("G0")) {
             decisions.leaveOpen(Level.READ_UNCOMMITTED);
         }
@@ -186,20 +186,11 @@ public final class IsolationChecker {
         }
     }
 
-    private void keep(CycleSearch.Found result, Map<String, Cycle> found) {
+    private void keep(CycleSearch.Found result, Proofs proofs, Map<String, Cycle> found) {
         areShortest &= result.isCertain();
         result.cycle()
-                .ifPresent(cycle ->
-                        found.merge(name(cycle), cycle, (a, b) -> b.length() < a.length() ? b : a));
-    }
-
-    /** That one of unknown outcome committed is only known where aborted work is not read. */
-    private String name(Cycle cycle) {
-        String name = Classes.name(cycle);
-        long acknowledged = cycle.steps().stream()
-                .filter(step -> transactions.get(step.node()).isOk())
-                .count();
-        return name.equals("G0") && acknowledged < 2 ? "G1c" : name;
+                .ifPresent(cycle -> found.merge(
+                        proofs.name(cycle), cycle, (a, b) -> b.length() < a.length() ? b : a));
     }
 
     private SortedMap<String, Object> facts(long acknowledged) {
@@ -241,6 +232,13 @@ public final class IsolationChecker {
         if (!viewsAreOpen.isEmpty() && open.stream().anyMatch(required::includes)) {
             return Verdict.unknown(
                     checker, "whether it holds was not found out: " + viewsAreOpen, facts);
+        }
+        if (open.contains(required) && required == Level.READ_UNCOMMITTED) {
+            return Verdict.unknown(
+                    checker,
+                    "writes go in a circle if a transaction of unknown outcome committed; at this"
+                            + " level a read of what it wrote does not show that",
+                    facts);
         }
         if (open.contains(required)) {
             return Verdict.unknown(

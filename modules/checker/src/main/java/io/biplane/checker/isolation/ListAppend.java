@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Dependencies of transactions that append to lists and read them. Source: Elle, section 4. */
 final class ListAppend implements Inference {
@@ -21,6 +23,8 @@ final class ListAppend implements Inference {
     private final Map<Object, ListKey> keys = new LinkedHashMap<>();
     /** By transaction: whether somebody read an element it appended. */
     private final boolean[] isSeen;
+
+    private boolean missesOwnAppends;
 
     ListAppend(List<Txn> transactions, Findings findings) {
         this.transactions = transactions;
@@ -50,6 +54,11 @@ final class ListAppend implements Inference {
             checkReads(list);
             checkLostUpdates(list);
         }
+    }
+
+    /** Whether a read lacks what its transaction had appended, or has it elsewhere. */
+    boolean missesOwnAppends() {
+        return missesOwnAppends;
     }
 
     private ListKey list(Object key, Txn txn) {
@@ -101,11 +110,13 @@ final class ListAppend implements Inference {
             }
             int others = now.size() - mine.size();
             if (others < 0 || !now.subList(others, now.size()).equals(mine)) {
+                missesOwnAppends = true;
                 internal(txn, step.key(), now, "its own appends " + mine + " at the end");
                 continue;
             }
             List<?> theirs = mine.isEmpty() ? now : now.subList(0, others);
             if (mine.stream().anyMatch(theirs::contains)) {
+                missesOwnAppends = true;
                 internal(txn, step.key(), now, "its own appends " + mine + " once");
                 continue;
             }
@@ -294,24 +305,24 @@ final class ListAppend implements Inference {
                 afterLast = Optional.of(update.txn());
             }
             next.filter(other -> other != update.txn())
-                    .ifPresent(other -> findings.add(
-                            "lost-update",
-                            list.key,
-                            () -> lostUpdate(list, update, other),
-                            other,
-                            update.txn()));
+                    .ifPresent(other -> lostUpdate(list, update, other));
         }
     }
 
-    private static String lostUpdate(ListKey list, ListKey.Update update, Txn other) {
-        String seen = Findings.brief(update.seen()) + " from " + list.key;
+    private void lostUpdate(ListKey list, ListKey.Update update, Txn other) {
+        Supplier<String> seen = () -> Findings.brief(update.seen()) + " from " + list.key;
         boolean isUpdate = list.updates.stream()
                 .anyMatch(that -> that.txn() == other && that.seen().equals(update.seen()));
-        return isUpdate
-                ? other.label() + " and " + update.txn().label() + " both read " + seen
+        Supplier<String> words = () -> isUpdate
+                ? other.label() + " and " + update.txn().label() + " both read " + seen.get()
                         + ", both appended to it and both committed"
-                : update.txn().label() + " read " + seen + " and appended to it, but "
+                : update.txn().label() + " read " + seen.get() + " and appended to it, but "
                         + other.label() + " had appended in between";
+        Optional<Txn> reader = isUpdate
+                ? Optional.empty()
+                : list.readersOfVersion(list.committedFrom(update.seen().size()))
+                        .min(Txn.BY_RETURN);
+        findings.add("lost-update", list.key, words, other, update.txn(), reader.orElse(other));
     }
 
     @Override
@@ -400,7 +411,7 @@ final class ListAppend implements Inference {
         from.steps().forEach(step -> touched.add(step.key()));
         for (Object key : touched) {
             ListKey list = keys.get(key);
-            String why = list == null ? "" : because(list, from, to, kind);
+            String why = list == null ? "" : list.because(from, to, kind, this::happened);
             if (!why.isEmpty()) {
                 return why;
             }
@@ -408,48 +419,30 @@ final class ListAppend implements Inference {
         return from.label() + " came before " + to.label();
     }
 
-    private String because(ListKey list, Txn from, Txn to, int kind) {
-        Versions versions = new Versions(list.writers());
-        if (kind == Edges.WW) {
-            for (int i = 1; i < versions.count(); i++) {
-                boolean isHere = versions.isWritten(i)
-                        && versions.from(i).filter(to::equals).isPresent()
-                        && versions.upTo(i - 1).filter(from::equals).isPresent();
-                if (isHere) {
-                    return to.label() + " appended " + list.order().get(i) + " to " + list.key
-                            + " directly after " + from.label() + " appended "
-                            + list.order().get(versions.writtenUpTo(i - 1));
-                }
-            }
-            return versions.upTo(versions.count() - 1).filter(from::equals).isPresent()
-                            && list.unseenWriters(this::happened).contains(to)
-                    ? "the longest read of " + list.key + " ends with what " + from.label()
-                            + " appended and lacks what " + to.label() + " appended"
-                    : "";
-        }
-        List<ListKey.Read> reads = list.onOrder(versions, Reads.ALL);
-        Txn reader = kind == Edges.WR ? to : from;
-        for (ListKey.Read read : reads) {
-            int size = read.seen().size();
-            if (read.txn() != reader) {
-                continue;
-            }
-            if (kind == Edges.WR && versions.upTo(size - 1).filter(from::equals).isPresent()) {
-                return to.label() + " read " + from.label() + "'s append of "
-                        + list.order().get(versions.writtenUpTo(size - 1)) + " to " + list.key;
-            }
-            if (kind == Edges.RW && versions.from(size).filter(to::equals).isPresent()) {
-                return from.label() + " read " + list.key + " without "
-                        + list.order().get(versions.writtenFrom(size)) + ", which " + to.label()
-                        + " appended";
+    @Override
+    public Set<Object> overwritten(Txn from, Txn to) {
+        Set<Object> both = new LinkedHashSet<>();
+        for (Txn.Step step : from.steps()) {
+            if (!step.isRead() && keys.get(step.key()).showing(from, to, this::happened) >= 0) {
+                both.add(step.key());
             }
         }
-        boolean isUnseen = kind == Edges.RW
-                && list.unseenWriters(this::happened).contains(to)
-                && ListKey.readersOfLast(versions, reads).contains(from);
-        return isUnseen
-                ? from.label() + " read " + list.key + " without "
-                        + Visible.value(list.unseenOf(to)) + ", which " + to.label() + " appended"
-                : "";
+        return both;
+    }
+
+    @Override
+    public Stream<Txn> readersOfOrder(Txn from, Txn to) {
+        return overwritten(from, to).stream()
+                .map(keys::get)
+                .flatMap(list -> list.readersOfVersion(list.showing(from, to, this::happened)));
+    }
+
+    @Override
+    public Stream<Txn> readersOf(Txn writer) {
+        return writer.steps().stream()
+                .filter(step -> !step.isRead())
+                .flatMap(step -> keys.get(step.key()).reads.stream()
+                        .filter(read -> read.seen().contains(step.value()))
+                        .map(ListKey.Read::txn));
     }
 }

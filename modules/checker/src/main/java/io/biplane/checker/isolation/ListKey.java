@@ -1,5 +1,6 @@
 package io.biplane.checker.isolation;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.checker.isolation.Inference.Reads;
 
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What is known of one list: who appended what, what was read. Mutable while transactions are
@@ -136,11 +138,26 @@ final class ListKey {
 
     /** Who committed the first version after the first few; empty if nobody is known to have. */
     Optional<Txn> writerAfter(int size) {
-        List<?> later = order().subList(size, order().size());
-        return later.stream()
-                .filter(this::isCommitted)
-                .findFirst()
-                .map(element -> appends.get(element).txn());
+        int version = committedFrom(size);
+        return version < order().size()
+                ? Optional.of(appends.get(order().get(version)).txn())
+                : Optional.empty();
+    }
+
+    /** The first version from one on that may have been committed; or as many as there are. */
+    int committedFrom(int version) {
+        int next = version;
+        while (next < order().size() && !isCommitted(order().get(next))) {
+            next++;
+        }
+        return next;
+    }
+
+    /** Those who read the order as far as a version. */
+    Stream<Txn> readersOfVersion(int version) {
+        return reads.stream()
+                .filter(read -> read.seen.size() > version && isBeginning(read.seen))
+                .map(Read::txn);
     }
 
     /**
@@ -177,5 +194,66 @@ final class ListKey {
             }
         }
         return true;
+    }
+
+    /**
+     * The version that a read must have to show that one transaction appended directly after
+     * another: the later one's, or the last if nobody read that; -1 if it did not.
+     */
+    int showing(Txn from, Txn to, Predicate<Txn> happened) {
+        Versions versions = new Versions(writers());
+        for (int i = 1; i < versions.count(); i++) {
+            boolean isHere = versions.isWritten(i)
+                    && versions.from(i).filter(to::equals).isPresent()
+                    && versions.upTo(i - 1).filter(from::equals).isPresent();
+            if (isHere) {
+                return i;
+            }
+        }
+        boolean isUnseen =
+                versions.upTo(versions.count() - 1).filter(from::equals).isPresent()
+                        && unseenWriters(happened).contains(to);
+        return isUnseen ? versions.writtenUpTo(versions.count() - 1) : -1;
+    }
+
+    /** Why this list puts one transaction before another, as a clause; empty if it does not. */
+    String because(Txn from, Txn to, int kind, Predicate<Txn> happened) {
+        Versions versions = new Versions(writers());
+        if (kind == Edges.WW) {
+            int version = showing(from, to, happened);
+            if (version < 0) {
+                return "";
+            }
+            return versions.from(version).filter(to::equals).isPresent()
+                    ? to.label() + " appended " + order().get(version) + " to " + key
+                            + " directly after " + from.label() + " appended "
+                            + order().get(versions.writtenUpTo(version - 1))
+                    : "the longest read of " + key + " ends with what " + from.label()
+                            + " appended and lacks what " + to.label() + " appended";
+        }
+        List<Read> onOrder = onOrder(versions, Reads.ALL);
+        Txn reader = kind == Edges.WR ? to : from;
+        for (Read read : onOrder) {
+            int size = read.seen().size();
+            if (read.txn() != reader) {
+                continue;
+            }
+            if (kind == Edges.WR && versions.upTo(size - 1).filter(from::equals).isPresent()) {
+                return to.label() + " read " + from.label() + "'s append of "
+                        + order().get(versions.writtenUpTo(size - 1)) + " to " + key;
+            }
+            if (kind == Edges.RW && versions.from(size).filter(to::equals).isPresent()) {
+                return from.label() + " read " + key + " without "
+                        + order().get(versions.writtenFrom(size)) + ", which " + to.label()
+                        + " appended";
+            }
+        }
+        boolean isUnseen = kind == Edges.RW
+                && unseenWriters(happened).contains(to)
+                && readersOfLast(versions, onOrder).contains(from);
+        return isUnseen
+                ? from.label() + " read " + key + " without " + Visible.value(unseenOf(to))
+                        + ", which " + to.label() + " appended"
+                : "";
     }
 }

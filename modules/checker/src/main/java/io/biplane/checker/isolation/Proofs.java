@@ -9,8 +9,11 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Evidence;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Cycles in words: who comes before whom, and why. */
@@ -23,13 +26,40 @@ final class Proofs {
         this.inference = inference;
     }
 
+    /**
+     * The class of a cycle. That one of unknown outcome committed is only known where aborted work
+     * is not read, so overwrites are G0 only if they go in a circle also without such ones.
+     */
+    String name(Cycle cycle) {
+        String name = Classes.name(cycle);
+        return name.equals("G0") && !isOfAcknowledged(cycle) ? "G1c" : name;
+    }
+
+    /** Whether overwrites lead from each acknowledged transaction to the next within one key. */
+    private boolean isOfAcknowledged(Cycle cycle) {
+        int acknowledged = 0;
+        for (int i = 0; i < cycle.length(); i++) {
+            if (from(cycle, i).isOk()) {
+                acknowledged++;
+                Set<Object> keys = inference.overwritten(from(cycle, i), from(cycle, i + 1));
+                for (int next = i + 1; !from(cycle, next).isOk(); next++) {
+                    keys.retainAll(inference.overwritten(from(cycle, next), from(cycle, next + 1)));
+                }
+                if (keys.isEmpty()) {
+                    return false;
+                }
+            }
+        }
+        return acknowledged >= 2;
+    }
+
     /** A cycle of what is known for sure. */
     Anomaly anomaly(Cycle cycle, String kind) {
         List<String> reasons = new ArrayList<>();
         for (int i = 0; i < cycle.length(); i++) {
             reasons.add(because(cycle, i));
         }
-        return anomaly(cycle, reasons, kind, "");
+        return anomaly(cycle, reasons, kind, "", readers(cycle));
     }
 
     /**
@@ -45,8 +75,11 @@ final class Proofs {
             String otherwise) {
         List<String> kinds = new ArrayList<>();
         StringBuilder lemmas = new StringBuilder();
+        List<Txn> others = new ArrayList<>();
         for (Refutation.Argument argument : proof.arguments()) {
             kinds.add(Classes.name(argument.cycle()));
+            argument.cycle().steps().forEach(step -> others.add(transactions.get(step.node())));
+            others.addAll(readers(argument.cycle()));
             argument.order().ifPresent(order -> {
                 List<String> steps = new ArrayList<>();
                 for (int i = 0; i < argument.cycle().length(); i++) {
@@ -71,11 +104,15 @@ final class Proofs {
             reasons.add(because(last, i, keys));
         }
         String kind = proof.isComplete() ? Classes.joined(kinds) : otherwise;
-        return anomaly(last.cycle(), reasons, name.apply(kind), lemmas.toString());
+        return anomaly(last.cycle(), reasons, name.apply(kind), lemmas.toString(), others);
     }
 
-    /** A cycle of which some steps have reasons of their own; these count as overwrites. */
-    Anomaly anomaly(Cycle cycle, List<Optional<String>> told, String kind) {
+    /**
+     * A cycle of which some steps have reasons of their own; these count as overwrites.
+     *
+     * @param named the transactions that these reasons name
+     */
+    Anomaly anomaly(Cycle cycle, List<Optional<String>> told, List<Txn> named, String kind) {
         List<Cycle.Step> steps = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         for (int i = 0; i < cycle.length(); i++) {
@@ -84,10 +121,42 @@ final class Proofs {
             steps.add(isTold ? new Cycle.Step(step.node(), Edges.WW) : step);
             reasons.add(isTold ? told.get(i).get() : because(cycle, i));
         }
-        return anomaly(new Cycle(steps), reasons, kind, "");
+        List<Txn> others = new ArrayList<>(named);
+        others.addAll(readers(cycle));
+        return anomaly(new Cycle(steps), reasons, kind, "", others);
     }
 
-    private Anomaly anomaly(Cycle cycle, List<String> reasons, String kind, String lemmas) {
+    /**
+     * Whose reads a cycle rests on: for each overwrite one that shows it, and for each transaction
+     * of unknown outcome one that shows that it took effect.
+     */
+    private List<Txn> readers(Cycle cycle) {
+        List<Txn> known = new ArrayList<>();
+        for (int i = 0; i < cycle.length(); i++) {
+            known.add(from(cycle, i));
+        }
+        // One that is told of already, or else the first that returned.
+        Comparator<Txn> best = Comparator.<Txn, Boolean>comparing(txn -> !known.contains(txn))
+                .thenComparing(Txn.BY_RETURN);
+        for (int i = 0; i < cycle.length(); i++) {
+            if (cycle.steps().get(i).kind() == Edges.WW) {
+                inference
+                        .readersOfOrder(from(cycle, i), from(cycle, i + 1))
+                        .min(best)
+                        .ifPresent(known::add);
+            }
+        }
+        for (int i = 0; i < cycle.length(); i++) {
+            if (!from(cycle, i).isOk()) {
+                inference.readersOf(from(cycle, i)).min(best).ifPresent(known::add);
+            }
+        }
+        return known.subList(cycle.length(), known.size());
+    }
+
+    /** The operations of the cycle come first, then the others that the argument needs. */
+    private Anomaly anomaly(
+            Cycle cycle, List<String> reasons, String kind, String lemmas, List<Txn> others) {
         List<Operation> operations = new ArrayList<>();
         List<Evidence.Link> links = new ArrayList<>();
         StringBuilder text = new StringBuilder();
@@ -100,6 +169,8 @@ final class Proofs {
                     .append(";\n");
         }
         text.append("so ").append(from(cycle, 0).label()).append(" would come before itself");
+        Set<Operation> all = new LinkedHashSet<>(operations);
+        others.stream().map(Txn::operation).filter(all::add).forEach(operations::add);
         return new Anomaly(
                 kind,
                 "",

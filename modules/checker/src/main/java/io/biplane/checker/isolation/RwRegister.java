@@ -323,4 +323,30 @@ final class RwRegister implements Inference {
                         + to.label() + " overwrote")
                 : Optional.empty();
     }
+
+    @Override
+    public Set<Object> overwritten(Txn from, Txn to) {
+        Set<Object> both = new LinkedHashSet<>();
+        for (Txn.Step step : from.steps()) {
+            RegisterOrder order = guaranteed.get(step.key());
+            if (order != null && order.because(from, to, Edges.WW).isPresent()) {
+                both.add(step.key());
+            }
+        }
+        return both;
+    }
+
+    /** No read of a register shows two versions. */
+    @Override
+    public Stream<Txn> readersOfOrder(Txn from, Txn to) {
+        return Stream.empty();
+    }
+
+    @Override
+    public Stream<Txn> readersOf(Txn writer) {
+        return writer.steps().stream()
+                .filter(step -> !step.isRead())
+                .flatMap(step -> keys.get(step.key()).readersOf(step.value()).stream())
+                .map(RegisterKey.Read::txn);
+    }
 }

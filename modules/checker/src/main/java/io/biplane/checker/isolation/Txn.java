@@ -5,6 +5,7 @@ import io.biplane.checker.history.Operation;
 import io.biplane.checker.model.ModelMismatchException;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -15,6 +16,10 @@ import java.util.List;
  * @param steps what it did, in order; reads of a transaction that is not ok saw nobody knows what
  */
 record Txn(int id, Operation operation, List<Step> steps) {
+    /** Who returned first comes first. */
+    static final Comparator<Txn> BY_RETURN =
+            Comparator.comparingLong(txn -> txn.operation().span().returnIndex());
+
     /**
      * A read or a write.
      *

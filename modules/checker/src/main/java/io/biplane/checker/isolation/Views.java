@@ -78,7 +78,7 @@ final class Views {
                 take(Visibility.CAUSAL, causal, open);
             }
         }
-        if (isList() && hasInternal()) {
+        if (inference instanceof ListAppend lists && lists.missesOwnAppends()) {
             // Where a read that contradicts its own transaction belongs nobody can say.
             why = "a transaction does not see what it did itself, so that what else was read is not"
                     + " certain";
@@ -170,7 +170,12 @@ final class Views {
                         .node();
                 told.add(circle.reasons().get(i).map(reason -> because(from, to, reason)));
             }
-            findings.add(proofs.anomaly(circle.cycle(), told, kind(visibility)));
+            List<Txn> readers = circle.reasons().stream()
+                    .flatMap(Optional::stream)
+                    .filter(reason -> reason.reader() >= 0)
+                    .map(reason -> transactions.get(reason.reader()))
+                    .toList();
+            findings.add(proofs.anomaly(circle.cycle(), told, readers, kind(visibility)));
         }
     }
 

@@ -11,7 +11,8 @@ import java.util.List;
  *     {@code lost-update}
  * @param subject the key or client it is about; empty if it is about all
  * @param explanation in words, one or more lines without trailing newline
- * @param operations the operations in conflict; for a cycle in the cycle's order
+ * @param operations the operations in conflict; for a cycle in the cycle's order, and behind them
+ *     those whose reads it rests on
  * @param evidence what its picture shows beside
  * @param lastEventIndex index of the event by which the history had become inconsistent
  */
@@ -24,8 +25,7 @@ public record Anomaly(
         long lastEventIndex) {
     public Anomaly {
         operations = List.copyOf(operations);
-        boolean isCycle = !evidence.cycle().isEmpty();
-        if (isCycle && evidence.cycle().size() != operations.size()) {
+        if (evidence.cycle().size() > operations.size()) {
             throw new IllegalArgumentException(
                     evidence.cycle().size() + " links for " + operations.size() + " operations");
         }
@@ -46,7 +46,9 @@ public record Anomaly(
         long latest = 0;
         for (Operation operation : operations) {
             Operation.Span span = operation.span();
-            long at = operation.isOk() ? span.returnedAtNanos() : span.invokedAtNanos();
+            long at = operation.isOk() || !operation.isPossible()
+                    ? span.returnedAtNanos()
+                    : span.invokedAtNanos();
             latest = Math.max(latest, at);
         }
         return latest;

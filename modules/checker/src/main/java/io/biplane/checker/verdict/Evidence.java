@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * What an anomaly's picture shows beside the operations in conflict.
  *
- * @param cycle for a cycle: link i leads from operation i to the next one, the last to the first
+ * @param cycle for a cycle: link i leads from operation i to the next one, the last back to
+ *     operation 0
  * @param attempt for something that cannot be put in order: how far the best attempt came
  * @param beside operations that ran meanwhile and are not in conflict
  */

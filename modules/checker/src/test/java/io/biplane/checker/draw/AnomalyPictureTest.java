@@ -24,6 +24,8 @@ import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
@@ -120,5 +122,47 @@ class AnomalyPictureTest {
 
     private static int number(Element element, String name) {
         return Integer.parseInt(element.getAttribute(name));
+    }
+
+    private static final String OWN_STALE_READ = """
+            {"process":0,"type":"invoke","value":[["append","x",1]],"time":0}
+            {"process":0,"type":"ok","value":[["append","x",1]],"time":1}
+            {"process":0,"type":"invoke","value":[["r","x",null]],"time":2}
+            {"process":0,"type":"ok","value":[["r","x",[]]],"time":3}
+            """;
+
+    private static Document ofLists(String history) throws Exception {
+        List<Operation> operations =
+                Operations.pair(new HistoryReader().readAll(new StringReader(history)));
+        return parsed(AnomalyPicture.svg(IsolationChecker.check(
+                        operations, TxnWorkload.LIST_APPEND, Level.STRICT_SERIALIZABLE)
+                .anomalies()
+                .get(0)));
+    }
+
+    @Test
+    void links_there_and_back_within_a_process_keep_apart() throws Exception {
+        NodeList texts = ofLists(OWN_STALE_READ).getElementsByTagName("text");
+        Map<String, Integer> heights = new TreeMap<>();
+        for (int i = 0; i < texts.getLength(); i++) {
+            heights.put(texts.item(i).getTextContent(), number((Element) texts.item(i), "y"));
+        }
+        assertThat(Math.abs(heights.get("rw") - heights.get("session"))).isGreaterThan(14);
+        // Transactions have their names also where the history calls them nothing.
+        assertThat(heights).containsKeys("T0 append x 1", "T2 r x []");
+    }
+
+    @Test
+    void operations_of_a_process_that_overlap_have_a_lane_each() throws Exception {
+        NodeList bars = ofLists("""
+                {"process":0,"type":"invoke","value":[["append","x",1]],"time":0}
+                {"process":0,"type":"info","value":[["append","x",1]],"time":1}
+                {"process":0,"type":"invoke","value":[["r","x",null]],"time":2}
+                {"process":0,"type":"ok","value":[["r","x",[1]]],"time":3}
+                {"process":0,"type":"invoke","value":[["r","x",null]],"time":4}
+                {"process":0,"type":"ok","value":[["r","x",[]]],"time":5}
+                """).getElementsByTagName("title");
+        assertThat(number(rectangle(bars.item(1)), "y"))
+                .isGreaterThan(number(rectangle(bars.item(0)), "y") + Layout.BAR);
     }
 }

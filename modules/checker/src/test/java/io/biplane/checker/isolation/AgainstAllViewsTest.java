@@ -19,7 +19,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -86,7 +89,7 @@ class AgainstAllViewsTest {
                 // Where lists contradict their own transaction there is no definition to hold to.
                 boolean isUncertain = workload == TxnWorkload.LIST_APPEND
                         && level.isOfViews()
-                        && String.valueOf(verdict.facts().get("anomalies")).contains("internal");
+                        && missesOwnAppends(operations);
                 if (isUncertain) {
                     assertThat(verdict.validity()).isNotEqualTo(Validity.VALID);
                     continue;
@@ -98,6 +101,25 @@ class AgainstAllViewsTest {
             }
         }
         return new Drawn(histories, committed, valid);
+    }
+
+    /** Whether a list that was read does not end with just what its reader had appended. */
+    private static boolean missesOwnAppends(List<Operation> operations) {
+        for (Operation operation : operations.stream().filter(Operation::isOk).toList()) {
+            Map<Object, List<Object>> own = new LinkedHashMap<>();
+            for (Object item : (List<?>) operation.output()) {
+                List<?> step = (List<?>) item;
+                List<Object> mine = own.computeIfAbsent(step.get(1), key -> new ArrayList<>());
+                if (!(step.get(2) instanceof List<?> seen)) {
+                    mine.add(step.get(2));
+                } else if (Collections.indexOfSubList(seen, mine) + mine.size() != seen.size()
+                                && !mine.isEmpty()
+                        || seen.size() < mine.size()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** How many histories were drawn, are committed reads, and hold each level. */

@@ -311,4 +311,34 @@ class OpenOrdersTest {
             assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(expected.get(level));
         }
     }
+
+    /** Appends that nobody read have too many orders to try; serializability needs none. */
+    @Test
+    void a_level_holds_if_a_stronger_one_does_though_its_own_search_ends_open() throws Exception {
+        Verdict verdict = check("list-append-strictly-serializable", "list-append:consistent-view");
+        assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(Validity.VALID);
+        assertThat(verdict.facts())
+                .containsEntry("strongest_level_that_holds", "strict serializable")
+                .containsEntry("levels_undecided", "none");
+    }
+
+    /** The second may have failed; then it still stood between the others where it wrote x. */
+    @ParameterizedTest
+    @CsvSource({
+        "ax2 ay1, ay2 az1, 'rx[1,2] ry[1,2] rz[1,2]', UNKNOWN, of unknown outcome committed",
+        "ax2,     ax3 az1, 'rx[1,2,3] rz[1,2]',       INVALID, 1 G0",
+    })
+    void a_circle_of_writes_is_g0_only_if_it_needs_no_unknown_outcome(
+            String second, String third, String read, Validity expected, String words)
+            throws Exception {
+        List<Operation> history = Transactions.of("""
+                0 |--|      ok   ax1 az2
+                1 |--|      info %s
+                2 |--|      ok   %s
+                3      |--| ok   %s""".formatted(second, third, read));
+        Verdict verdict =
+                IsolationChecker.check(history, TxnWorkload.LIST_APPEND, Level.READ_UNCOMMITTED);
+        assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(expected);
+        assertThat(verdict.summary()).contains(words);
+    }
 }
