@@ -32,7 +32,7 @@ public final class AvailabilityChecker {
      * @param fromNanos its start
      * @param toNanos its end
      */
-    private record Wait(Operation first, long fromNanos, long toNanos) {
+    private record Wait(Operation first, Operation last, long fromNanos, long toNanos) {
         long nanos() {
             return Millis.between(fromNanos, toNanos);
         }
@@ -164,7 +164,8 @@ public final class AvailabilityChecker {
                                     + Millis.text(wait.nanos()) + ", more than "
                                     + Millis.text(gapNanosMax) + ";\nwaiting since then: "
                                     + wait.first.describe(),
-                            List.of(wait.first)));
+                            List.of(wait.first),
+                            List.of(wait.first, wait.last)));
         }
         if (!operations.isEmpty() && operations.stream().noneMatch(Operation::isOk)) {
             report.undecided("nothing was acknowledged, in a history that is too short for more");
@@ -197,7 +198,7 @@ public final class AvailabilityChecker {
                 waiting = waiting.or(() -> Optional.of(moment.operation));
             }
             if (waiting.isPresent()) {
-                Wait wait = new Wait(waiting.get(), sinceNanos, moment.atNanos);
+                Wait wait = new Wait(waiting.get(), moment.operation, sinceNanos, moment.atNanos);
                 boolean isLonger =
                         longest.map(known -> known.nanos() < wait.nanos()).orElse(true);
                 longest = isLonger ? Optional.of(wait) : longest;

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Money is moved, never made or lost: every read of all accounts, a list of {@code [account,
@@ -31,11 +32,10 @@ public final class BankChecker {
     /** What the reads so far have in common. */
     private static final class Expected {
         private Optional<BigInteger> total;
-        /** Who says so. */
-        private String totalBy = "expected";
-
         private Optional<Set<Object>> accounts = Optional.empty();
-        private String accountsBy = "";
+
+        /** The read that has said what the rules leave open; empty until one was in order. */
+        private Optional<Operation> by = Optional.empty();
     }
 
     /** Checks the ok operations of the names given, such as {@code balance}. */
@@ -91,31 +91,39 @@ public final class BankChecker {
                 rules.accounts.map(count -> count == accounts.size()).orElse(true);
         if (!isCounted || !expected.accounts.map(accounts::equals).orElse(true)) {
             String others = isCounted
-                    ? "the accounts " + expected.accounts.get() + " of " + expected.accountsBy
+                    ? "the accounts " + expected.accounts.get() + " of "
+                            + expected.by.orElseThrow().describe()
                     : rules.accounts.get() + " accounts";
-            broken(report, "wrong-accounts", read, "shows " + accounts + ", not " + others);
+            Optional<Operation> other = expected.by.filter(any -> isCounted);
+            broken(report, "wrong-accounts", read, other, "shows " + accounts + ", not " + others);
             return;
         }
         if (!expected.total.map(sum::equals).orElse(true)) {
+            Optional<Operation> other = expected.by.filter(any -> rules.total.isEmpty());
+            String whose = other.map(by -> "but " + by.describe() + " one of").orElse("expected");
             broken(
                     report,
                     "wrong-total",
                     read,
-                    "shows a total of " + sum + ", " + expected.totalBy + " "
-                            + expected.total.get());
+                    other,
+                    "shows a total of " + sum + ", " + whose + " " + expected.total.get());
             return;
         }
-        if (expected.total.isEmpty()) {
+        if (expected.by.isEmpty()) {
             expected.total = Optional.of(sum);
-            expected.totalBy = "but " + read.describe() + " one of";
-        }
-        if (expected.accounts.isEmpty()) {
             expected.accounts = Optional.of(accounts);
-            expected.accountsBy = read.describe();
+            expected.by = Optional.of(read);
         }
     }
 
     private static void broken(Report report, String kind, Operation read, String what) {
-        report.broken(kind, "", read.describe() + "\n" + what, List.of(read));
+        broken(report, kind, read, Optional.empty(), what);
+    }
+
+    /** @param other the read that it contradicts, if it contradicts no rule */
+    private static void broken(
+            Report report, String kind, Operation read, Optional<Operation> other, String what) {
+        List<Operation> both = Stream.concat(Stream.of(read), other.stream()).toList();
+        report.broken(kind, "", read.describe() + "\n" + what, both);
     }
 }

@@ -50,6 +50,9 @@ public final class KafkaChecker {
         /** By message the first poll that gave it. */
         private final Map<Object, LogOperation> readers = new LinkedHashMap<>();
 
+        /** Messages that were sent again: nobody can tell of which send a poll shows one. */
+        private final Set<Object> sentTwice = new LinkedHashSet<>();
+
         private long highest = -1;
         private Optional<LogOperation> highestBy = Optional.empty();
 
@@ -102,6 +105,7 @@ public final class KafkaChecker {
             for (Message message : messages) {
                 LogOperation other = log(key).senders.putIfAbsent(message.value(), sender);
                 if (other != null) {
+                    log(key).sentTwice.add(message.value());
                     report.undecided("key " + key + " was sent " + message.value() + " twice, by "
                             + other.operation().describe() + " and by "
                             + sender.operation().describe() + ": each message must be sent once");
@@ -136,6 +140,9 @@ public final class KafkaChecker {
         poll.polls().forEach((key, messages) -> {
             for (Message message : messages) {
                 report.judged();
+                if (log(key).sentTwice.contains(message.value())) {
+                    continue;
+                }
                 Optional<LogOperation> sender =
                         Optional.ofNullable(log(key).senders.get(message.value()));
                 if (sender.isEmpty() || poll.operation().isBefore(sender.get().operation())) {
@@ -165,6 +172,9 @@ public final class KafkaChecker {
             }
         });
         log.places.forEach((message, offsets) -> {
+            if (log.sentTwice.contains(message)) {
+                return;
+            }
             if (offsets.size() > 1) {
                 LogOperation[] tellers = offsets.stream()
                         .map(offset -> log.offsets.get(offset).get(message))
@@ -183,7 +193,7 @@ public final class KafkaChecker {
      * but for polls, where they are.
      */
     private void checkLost(Object key, Log log) {
-        log.senders.forEach((message, sender) -> {
+        log.senders.keySet().forEach(message -> {
             Set<Long> offsets = log.places.getOrDefault(message, new LinkedHashSet<>());
             boolean wasPassed = offsets.stream().anyMatch(offset -> offset < log.highest);
             if (wasPassed && !log.readers.containsKey(message)) {
@@ -192,7 +202,7 @@ public final class KafkaChecker {
                         key,
                         message + " at offset " + offsets.iterator().next()
                                 + " was polled by nobody, though offset " + log.highest + " was",
-                        sender,
+                        log.offsets.get(offsets.iterator().next()).get(message),
                         log.highestBy.orElseThrow());
             }
         });
@@ -210,12 +220,14 @@ public final class KafkaChecker {
     }
 
     /** A message known to be between two offsets of a key. */
-    private Optional<String> skipped(Object key, long after, long before) {
+    private Optional<LogSessions.Skipped> skipped(Object key, long after, long before) {
         Map.Entry<Long, Map<Object, LogOperation>> next = log(key).offsets.higherEntry(after);
         return next == null || next.getKey() >= before
                 ? Optional.empty()
-                : Optional.of(
-                        next.getValue().keySet().iterator().next() + " at offset " + next.getKey());
+                : next.getValue().entrySet().stream()
+                        .findFirst()
+                        .map(told -> new LogSessions.Skipped(
+                                told.getKey() + " at offset " + next.getKey(), told.getValue()));
     }
 
     private void broken(String kind, Object key, String what, LogOperation... by) {

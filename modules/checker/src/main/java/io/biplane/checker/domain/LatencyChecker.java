@@ -104,7 +104,8 @@ public final class LatencyChecker {
                         "of " + inPhase.size() + " operations number " + rank
                                 + " by latency took " + text(nanos(at)) + ", and not "
                                 + budget.words + ":\n" + at.describe(),
-                        List.of(at));
+                        List.of(at),
+                        inPhase);
             }
         }
         return report.verdict("budgets");

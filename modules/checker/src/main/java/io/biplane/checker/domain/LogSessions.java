@@ -17,9 +17,12 @@ import java.util.Set;
  * comes after what it had sent. Within one operation as from one to the next.
  */
 final class LogSessions {
-    /** A message known to be between two offsets, in words. */
+    /** A message in words, and the operation that tells its offset. */
+    record Skipped(String words, LogOperation by) {}
+
+    /** A message known to be between two offsets. */
     interface Between {
-        Optional<String> find(Object key, long after, long before);
+        Optional<Skipped> find(Object key, long after, long before);
     }
 
     private final Report report;
@@ -113,9 +116,10 @@ final class LogSessions {
                         prefix + "poll-skip",
                         key,
                         "offset " + offset + " after offset " + before.offset + ", without "
-                                + skipped,
+                                + skipped.words,
                         before.by,
-                        poll));
+                        poll,
+                        skipped.by));
     }
 
     private void send(Session session, LogOperation send, Object key, List<Message> messages) {

@@ -42,14 +42,20 @@ final class Report {
     }
 
     void broken(String kind, String subject, String explanation, List<Operation> operations) {
+        broken(kind, subject, explanation, operations, operations);
+    }
+
+    /** @param needed all without which it would not show, also those that are not told */
+    void broken(
+            String kind,
+            String subject,
+            String explanation,
+            List<Operation> operations,
+            List<Operation> needed) {
         broken++;
         if (anomalies.size() < ANOMALIES_MAX) {
-            long last = 0;
-            for (Operation operation : operations) {
-                Operation.Span span = operation.span();
-                last = Math.max(last, operation.isOk() ? span.returnIndex() : span.invokeIndex());
-            }
-            anomalies.add(new Anomaly(kind, subject, explanation, operations, last));
+            anomalies.add(new Anomaly(
+                    kind, subject, explanation, operations, Anomaly.lastEventOf(needed)));
         }
     }
 

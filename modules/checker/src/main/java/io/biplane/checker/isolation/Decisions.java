@@ -190,6 +190,6 @@ final class Decisions {
                         + " were written, there is a cycle that " + level.word()
                         + " forbids; all orders were tried",
                 all,
-                Findings.last(all));
+                Anomaly.lastEventOf(all));
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Operation;
 import io.biplane.checker.verdict.Anomaly;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,12 @@ final class Findings {
                 operations.add(txn.operation());
             }
         }
-        kept.add(new Anomaly(kind, "key " + key, explanation.get(), operations, last(operations)));
+        kept.add(new Anomaly(
+                kind,
+                "key " + key,
+                explanation.get(),
+                operations,
+                Anomaly.lastEventOf(operations)));
     }
 
     void add(Anomaly anomaly) {
@@ -82,26 +88,17 @@ final class Findings {
                 .toList();
     }
 
-    /** Examples by the level they violate, weakest first, then by name. */
+    /**
+     * Examples by the level they violate, weakest first, then the shortest cycle or none, then by
+     * name.
+     */
     List<Anomaly> anomalies() {
         List<Anomaly> all = new ArrayList<>();
         examples.values().forEach(all::addAll);
-        all.sort((a, b) -> {
-            int byLevel = Level.violatedBy(a.kind()).compareTo(Level.violatedBy(b.kind()));
-            return byLevel != 0 ? byLevel : a.kind().compareTo(b.kind());
-        });
+        all.sort(Comparator.comparing((Anomaly anomaly) -> Level.violatedBy(anomaly.kind()))
+                .thenComparing(anomaly -> anomaly.evidence().cycle().size())
+                .thenComparing(Anomaly::kind));
         return all;
-    }
-
-    /** Index of the last event in which these operations took part. */
-    static long last(List<Operation> operations) {
-        long last = 0;
-        for (Operation operation : operations) {
-            Operation.Span span = operation.span();
-            boolean hasOutcome = operation.isOk() || !operation.isPossible();
-            last = Math.max(last, hasOutcome ? span.returnIndex() : span.invokeIndex());
-        }
-        return last;
     }
 
     /** A list in words, cut in the middle if it is long. */

@@ -177,7 +177,7 @@ final class Proofs {
                 text + lemmas,
                 operations,
                 Evidence.cycle(links),
-                Findings.last(operations));
+                Anomaly.lastEventOf(operations));
     }
 
     private Txn from(Cycle cycle, int step) {

@@ -56,6 +56,17 @@ final class ConflictShrinker<S> {
             return steps <= 0;
         }
 
+        /** One try; unknown if nothing is left for it. */
+        Judge.Answer judge(Judge<?> judge, List<Operation> operations)
+                throws ModelMismatchException {
+            if (isUsedUp()) {
+                return Judge.Answer.UNKNOWN;
+            }
+            Judge.Result result = judge.judge(operations, limits());
+            steps -= (long) STEPS_PER_OPERATION * operations.size() + result.steps();
+            return result.answer();
+        }
+
         /** Limits of one search. */
         Limits limits() {
             return new Limits(STEPS_PER_TRY_MAX, memoryBytesMax);
@@ -143,15 +154,9 @@ final class ConflictShrinker<S> {
 
     /** Whether these alone are known to be in conflict; if that is not known, no. */
     private boolean isInConflict(List<Operation> sure) throws ModelMismatchException {
-        if (budget.isUsedUp()) {
-            isSmallest = false;
-            return false;
-        }
-        budget.steps -= (long) STEPS_PER_OPERATION * prefix.size();
-        Judge.Result result = judge.judge(withOnly(sure), budget.limits());
-        budget.steps -= result.steps();
-        isSmallest &= result.answer() != Judge.Answer.UNKNOWN;
-        return result.answer() == Judge.Answer.FAILS;
+        Judge.Answer answer = budget.judge(judge, withOnly(sure));
+        isSmallest &= answer != Judge.Answer.UNKNOWN;
+        return answer == Judge.Answer.FAILS;
     }
 
     /** A set for asking only: never iterated. */

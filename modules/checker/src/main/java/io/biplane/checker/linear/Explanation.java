@@ -9,6 +9,7 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Evidence;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,9 @@ final class Explanation {
     /** Operations drawn beside those in conflict. */
     private static final int BESIDE_MAX = 24;
 
+    /** Failed operations that are tried as what was seen. Our choice: each takes a search. */
+    private static final int FAILED_MAX = 16;
+
     private static final int STATE_LENGTH_MAX = 80;
 
     private Explanation() {}
@@ -31,7 +35,7 @@ final class Explanation {
      * A part that fails.
      *
      * @param subject the part's name; empty if the object has one part
-     * @param operations all of the part
+     * @param operations all of the part, also those that failed
      * @param end the event by which they are in conflict
      * @param guess operations that probably matter, the surest first
      */
@@ -50,7 +54,7 @@ final class Explanation {
 
     private static <S> Anomaly of(Failure<S> failure, ConflictShrinker.Budget budget)
             throws ModelMismatchException {
-        List<Operation> prefix = Operations.prefix(failure.operations, failure.end);
+        List<Operation> prefix = Refusals.possible(failure.operations, failure.end);
         ConflictShrinker.Smallest conflict = ConflictShrinker.shrink(
                 new Judge<>(failure.model, failure.usesShortcuts), prefix, failure.guess, budget);
         List<Operation> operations = conflict.operations();
@@ -63,7 +67,13 @@ final class Explanation {
         if (operations.size() > SPELLED_MAX) {
             text.append("  …\n");
         }
-        List<Evidence.Placed> attempt = reason(failure, conflict, budget.limits(), text);
+        Optional<Operation> missed = missed(failure, prefix, budget);
+        List<Evidence.Placed> attempt =
+                reason(failure, conflict, missed.isEmpty(), budget.limits(), text);
+        missed.ifPresent(
+                failed -> text.append("all would fit if this had taken effect, but it failed:\n  ")
+                        .append(failed.describe())
+                        .append('\n'));
         if (operations.size() > 1) {
             text.append(
                     conflict.isSmallest()
@@ -72,13 +82,36 @@ final class Explanation {
                             : "whether all of them are needed was not found out within the limits;\n");
         }
         text.append("the first ").append(failure.end + 1).append(" events show it");
+        List<Operation> beside = new ArrayList<>(beside(prefix, operations));
+        missed.ifPresent(beside::add);
         return new Anomaly(
                 "non-linearizable",
                 failure.subject,
                 text.toString(),
                 operations,
-                new Evidence(List.of(), attempt, beside(prefix, operations)),
+                new Evidence(List.of(), attempt, beside),
                 failure.end);
+    }
+
+    /** Of the last operations that failed the latest with whose effect the prefix would fit. */
+    private static <S> Optional<Operation> missed(
+            Failure<S> failure, List<Operation> prefix, ConflictShrinker.Budget budget)
+            throws ModelMismatchException {
+        Judge<S> judge = new Judge<>(failure.model, failure.usesShortcuts);
+        List<Operation> failed = failure.operations.stream()
+                .filter(one -> !one.isPossible() && one.span().returnIndex() <= failure.end)
+                .sorted(Comparator.comparingLong(one -> -one.span().returnIndex()))
+                .limit(FAILED_MAX)
+                .toList();
+        for (Operation one : failed) {
+            List<Operation> with = new ArrayList<>(prefix);
+            with.add(one.forgotten());
+            with.sort(Comparator.comparingLong(each -> each.span().invokeIndex()));
+            if (budget.judge(judge, with) == Judge.Answer.FITS) {
+                return Optional.of(one);
+            }
+        }
+        return Optional.empty();
     }
 
     private static String opening(int count, int others) {
@@ -93,10 +126,15 @@ final class Explanation {
         return these + rest + ":\n";
     }
 
-    /** Adds why the smallest set fails; gives how far the best attempt came. */
+    /**
+     * Adds why the smallest set fails; gives how far the best attempt came.
+     *
+     * @param usesSigns false where a failed operation matters: signs would say that nobody asked
+     */
     private static <S> List<Evidence.Placed> reason(
             Failure<S> failure,
             ConflictShrinker.Smallest conflict,
+            boolean usesSigns,
             Limits limits,
             StringBuilder text)
             throws ModelMismatchException {
@@ -105,7 +143,7 @@ final class Explanation {
             zones = Zones.of(register, conflict.forgotten()).flatMap(Zones::conflict);
         }
         zones.ifPresent(found -> text.append(found.text()).append(";\n"));
-        Optional<QuickRefutations.Sign> sign = failure.usesShortcuts
+        Optional<QuickRefutations.Sign> sign = failure.usesShortcuts && usesSigns
                 ? QuickRefutations.of(failure.model, conflict.forgotten())
                         .filter(found -> !found.text().isEmpty())
                 : Optional.empty();

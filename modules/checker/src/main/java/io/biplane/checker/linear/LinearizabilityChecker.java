@@ -1,7 +1,7 @@
 package io.biplane.checker.linear;
 
+import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Operation;
-import io.biplane.checker.history.Operations;
 import io.biplane.checker.model.Model;
 import io.biplane.checker.model.ModelMismatchException;
 import io.biplane.checker.verdict.Anomaly;
@@ -46,11 +46,12 @@ public final class LinearizabilityChecker {
     private static Verdict check(
             List<Operation> operations, Model<?> model, Limits limits, boolean useShortcuts) {
         Tally tally = new Tally("linearizable " + model.name(), limits);
+        Refusals refusals = new Refusals(operations, model);
         try {
             for (Map.Entry<Object, List<Operation>> part :
                     split(operations, model).entrySet()) {
                 tally.parts++;
-                judge(part.getKey(), model, part.getValue(), useShortcuts, tally);
+                judge(part.getKey(), model, part.getValue(), refusals, useShortcuts, tally);
             }
             return tally.verdict(operations.size());
         } catch (ModelMismatchException e) {
@@ -74,6 +75,7 @@ public final class LinearizabilityChecker {
             Object key,
             Model<S> model,
             List<Operation> operations,
+            Refusals refusals,
             boolean usesShortcuts,
             Tally tally)
             throws ModelMismatchException {
@@ -84,7 +86,8 @@ public final class LinearizabilityChecker {
         if (result.answer() == Judge.Answer.UNKNOWN) {
             tally.gaveUp(subject(key), result.progress());
         } else if (result.answer() == Judge.Answer.FAILS) {
-            tally.failed(smallest(key, model, judge, operations, result, usesShortcuts, tally));
+            List<Operation> all = refusals.addedTo(operations, key);
+            tally.failed(smallest(key, model, judge, all, result, usesShortcuts, tally));
         }
     }
 
@@ -92,6 +95,8 @@ public final class LinearizabilityChecker {
      * The failure at the end of the smallest failing prefix, found by bisection. A search knows
      * results before they return: what it got stuck at may still fit as long as a later return is
      * not known. If the limits end that, the smallest found so far is taken.
+     *
+     * @param operations with those that failed, which may take effect as long as they have not
      */
     private static <S> Explanation.Failure<S> smallest(
             Object key,
@@ -103,7 +108,7 @@ public final class LinearizabilityChecker {
             Tally tally)
             throws ModelMismatchException {
         long[] ends = operations.stream()
-                .filter(Operation::isOk)
+                .filter(operation -> operation.outcome() != EventType.INFO)
                 .mapToLong(operation -> operation.span().returnIndex())
                 .filter(end -> end >= whole.stuckAt())
                 .sorted()
@@ -120,7 +125,7 @@ public final class LinearizabilityChecker {
                     : tries == 1 && fails == likely ? likely - 1 : (fits + fails) >>> 1;
             tries++;
             Judge.Result result =
-                    judge.judge(Operations.prefix(operations, ends[next]), tally.left());
+                    judge.judge(Refusals.possible(operations, ends[next]), tally.left());
             tally.steps += result.steps();
             if (result.answer() == Judge.Answer.FAILS) {
                 fails = next;

@@ -6,7 +6,9 @@ import io.biplane.checker.history.Operation;
 import java.util.List;
 
 /**
- * A sequential object; implement it to check histories of an object of your own.
+ * A sequential object; implement it to check histories of an object of your own. Where a history is
+ * not linearizable, operations that failed are shown to it as if their outcome were unknown, to
+ * find one that was seen; it may refuse them with {@link ModelMismatchException}.
  *
  * @param <S> its states: immutable, with {@code equals} and {@code hashCode} by value
  */

@@ -120,7 +120,18 @@ public final class MultiRegisterModel implements Model<Registers> {
     @Override
     public Object partition(Operation operation) throws ModelMismatchException {
         List<Step> steps = steps(operation);
-        return steps.isEmpty() ? Nil.NIL : places.get(steps.get(0).key).part;
+        if (steps.isEmpty()) {
+            return Nil.NIL;
+        }
+        Place place = places.get(steps.get(0).key);
+        for (Step step : steps) {
+            Place other = places.get(step.key);
+            if (other == null || !other.part.equals(place.part)) {
+                // One that failed has connected no registers.
+                throw new ModelMismatchException(name(), operation, "keys of one part");
+            }
+        }
+        return place.part;
     }
 
     /** What an operation does; reads whose results nobody knows have {@link Nil}. */

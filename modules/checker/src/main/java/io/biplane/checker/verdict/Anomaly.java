@@ -41,14 +41,26 @@ public record Anomaly(
         this(kind, subject, explanation, operations, Evidence.NONE, lastEventIndex);
     }
 
+    /** The event by which these were invoked, and each outcome of theirs was known that ever is. */
+    public static long lastEventOf(List<Operation> operations) {
+        long last = 0;
+        for (Operation operation : operations) {
+            Operation.Span span = operation.span();
+            last = Math.max(last, hasOutcome(operation) ? span.returnIndex() : span.invokeIndex());
+        }
+        return last;
+    }
+
+    private static boolean hasOutcome(Operation operation) {
+        return operation.isOk() || !operation.isPossible();
+    }
+
     /** When the history had become inconsistent: the time of the last completion in conflict. */
     public long atNanos() {
         long latest = 0;
         for (Operation operation : operations) {
             Operation.Span span = operation.span();
-            long at = operation.isOk() || !operation.isPossible()
-                    ? span.returnedAtNanos()
-                    : span.invokedAtNanos();
+            long at = hasOutcome(operation) ? span.returnedAtNanos() : span.invokedAtNanos();
             latest = Math.max(latest, at);
         }
         return latest;

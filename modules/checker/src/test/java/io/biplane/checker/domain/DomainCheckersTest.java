@@ -11,6 +11,8 @@ import io.biplane.checker.history.Operations;
 import io.biplane.checker.linear.Limits;
 import io.biplane.checker.linear.LinearizabilityChecker;
 import io.biplane.checker.model.RegisterModel;
+import io.biplane.checker.suite.Checkers;
+import io.biplane.checker.suite.Settings;
 import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
@@ -391,5 +393,39 @@ class DomainCheckersTest {
         Verdict verdict = LinearizabilityChecker.check(
                 ClockSkew.widened(operations, skewNanos), RegisterModel.keyed(), Limits.DEFAULT);
         assertThat(verdict.validity()).isEqualTo(expected);
+    }
+
+    /** Each history needs its last event: without that one nothing is wrong with it. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bank         | 0 read null [[0,5]] 0 3 ok / 1 read null [[0,6]] 1 2 ok",
+                "bank         | 0 read null [[0,5]] 0 3 ok / 1 read null [[1,5]] 1 2 ok",
+                "set          | 0 add 1 1 0 3 fail / 1 read null [1] 1 2 ok",
+                "availability | 0 read null 1 0 1 fail / 0 read null 1 2 9000 ok",
+                "kafka        | 0 send [[\"send\",7,1]] [[\"send\",7,1]] 0 3 fail"
+                        + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,1]]}]] 1 2 ok",
+                "kafka        | 0 send [[\"send\",7,1],[\"send\",7,2],[\"send\",7,3]]"
+                        + " [[\"send\",7,[0,1]],[\"send\",7,[1,2]],[\"send\",7,[2,3]]] 0 3 ok"
+                        + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,1],[2,3]]}]] 1 2 ok",
+            })
+    void the_last_event_of_an_anomaly_is_the_one_that_shows_it(String model, String rows)
+            throws Exception {
+        List<Operation> history = operations(rows);
+        Verdict verdict = switch (model) {
+            case "bank" ->
+                BankChecker.check(
+                        history,
+                        List.of("read"),
+                        new BankChecker.Rules(Optional.empty(), Optional.empty(), true));
+            case "availability" ->
+                AvailabilityChecker.check(history, Operation::process, 1_000_000_000L);
+            default -> Checkers.named(model).orElseThrow().check(history, Settings.DEFAULT);
+        };
+        assertThat(verdict.anomalies())
+                .extracting(Anomaly::lastEventIndex)
+                .isNotEmpty()
+                .containsOnly(3L);
     }
 }

@@ -290,4 +290,18 @@ class KafkaCheckerTest {
     private static Event event(int index, long process, EventType type, String f, Object value) {
         return new Event(index, process, type, f, value, 1000L * index, Context.NONE);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"\"a\" | fail", "[5,\"a\"] | ok"})
+    void a_message_that_was_sent_again_proves_nothing(String answer, String first)
+            throws Exception {
+        Verdict verdict = KafkaChecker.check(DomainCheckersTest.operations(
+                "2 send [[\"send\",7,\"a\"]] [[\"send\",7," + answer + "]] 0 1 " + first
+                        + " / 0 send [[\"send\",7,\"a\"]] [[\"send\",7,[0,\"a\"]]] 2 3 ok / "
+                        + String.format(POLL, "[0,\"a\"]", 8, 9)));
+        assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(Validity.UNKNOWN);
+        assertThat(verdict.summary()).contains("each message must be sent once");
+    }
 }

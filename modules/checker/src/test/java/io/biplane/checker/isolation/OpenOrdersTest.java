@@ -341,4 +341,23 @@ class OpenOrdersTest {
         assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(expected);
         assertThat(verdict.summary()).contains(words);
     }
+
+    /** Both violate the same level; by their names the long one would come first. */
+    @Test
+    void of_the_cycles_of_a_level_the_shortest_is_told_first() throws Exception {
+        Verdict verdict = IsolationChecker.check(
+                Transactions.of("""
+                0 |--|                ok ax1
+                1      |--|           ok ry[]
+                2      |-----------|  ok ay1
+                3           |--|      ok ry[1]
+                4                 |-| ok rx[]
+                5 |------------------| ok rz[] ry[1]
+                6 |--|                ok az1"""), TxnWorkload.LIST_APPEND, Level.STRICT_SERIALIZABLE);
+        assertThat(verdict.anomalies().stream()
+                        .filter(anomaly -> anomaly.kind().endsWith("-realtime"))
+                        .map(Anomaly::kind))
+                .startsWith("G-single-realtime")
+                .contains("G-nonadjacent-realtime");
+    }
 }

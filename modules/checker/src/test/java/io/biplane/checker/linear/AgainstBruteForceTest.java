@@ -177,7 +177,7 @@ class AgainstBruteForceTest {
         List<Operation> prefix = new ArrayList<>();
         for (Operation operation : operations) {
             Operation.Span span = operation.span();
-            if (operation.isOk() && span.returnIndex() > end) {
+            if (operation.outcome() != EventType.INFO && span.returnIndex() > end) {
                 prefix.add(forgotten(operation));
             } else if (operation.outcome() != EventType.FAIL) {
                 prefix.add(operation);

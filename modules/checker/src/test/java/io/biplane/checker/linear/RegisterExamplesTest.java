@@ -2,16 +2,21 @@ package io.biplane.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.checker.history.HistoryReader;
 import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Operations;
 import io.biplane.checker.model.RegisterModel;
+import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -93,5 +98,24 @@ class RegisterExamplesTest {
             assertThat(byZones.anomalies().get(0).lastEventIndex())
                     .isEqualTo(bySearch.anomalies().get(0).lastEventIndex());
         }
+    }
+
+    @Test
+    void a_write_that_was_read_and_then_fails_is_named_and_is_the_last_event() throws Exception {
+        Anomaly anomaly = LinearizabilityChecker.check(
+                        Operations.pair(new HistoryReader().readAll(new StringReader("""
+                                {"process":0,"type":"invoke","f":"write","value":["x",3],"time":0}
+                                {"process":1,"type":"invoke","f":"read","value":["x"],"time":1}
+                                {"process":1,"type":"ok","f":"read","value":["x",3],"time":2}
+                                {"process":0,"type":"fail","f":"write","value":["x",3],"time":3}
+                                """))),
+                        RegisterModel.keyed(),
+                        Limits.DEFAULT)
+                .anomalies()
+                .get(0);
+        assertThat(anomaly.lastEventIndex()).isEqualTo(3);
+        assertThat(anomaly.explanation())
+                .contains("but it failed:\n  process 0 write [x, 3]", "the first 4 events")
+                .doesNotContain("nobody had asked");
     }
 }
