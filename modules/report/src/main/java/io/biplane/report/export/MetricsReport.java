@@ -15,6 +15,7 @@ import io.biplane.testbed.runner.api.VariantResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,10 @@ public final class MetricsReport implements ReportWriter {
     @Override
     public void write(RunResult result, Path folder) throws IOException {
         Map<String, MetricFamily> families = new LinkedHashMap<>();
+        Map<String, Series> causes = new LinkedHashMap<>();
+        result.variants().stream()
+                .flatMap(variant -> variant.course().series().stream())
+                .forEach(series -> causes.putIfAbsent(series.name(), series));
         for (VariantResult variant : result.variants()) {
             Map<String, String> labels = new LinkedHashMap<>();
             labels.put("scenario", result.header().first().name());
@@ -53,7 +58,7 @@ public final class MetricsReport implements ReportWriter {
             if (!variant.variant().label().isEmpty()) {
                 labels.put("variant", variant.variant().label());
             }
-            new OfVariant(families, labels, variant).write();
+            new OfVariant(families, labels, variant).write(causes.values());
         }
         StringBuilder text = new StringBuilder();
         families.values().forEach(family -> family.write(text));
@@ -64,7 +69,8 @@ public final class MetricsReport implements ReportWriter {
     /** Adds what one variant has to the families of all. */
     private record OfVariant(
             Map<String, MetricFamily> families, Map<String, String> labels, VariantResult result) {
-        void write() {
+        /** @param causes one series of each name that some variant has */
+        void write(Collection<Series> causes) {
             Set<String> begun = new TreeSet<>();
             for (Tick tick : result.traffic().ticks()) {
                 if (begun.add(tick.load() + " " + tick.operation())) {
@@ -76,11 +82,13 @@ public final class MetricsReport implements ReportWriter {
                 tick(tick);
             }
             result.course().series().forEach(this::causes);
-            result.course().lanes().stream()
+            List<String> clusters = result.course().lanes().stream()
                     .filter(lane -> lane.kind() == Lane.Kind.LIVENESS)
                     .map(OfVariant::clusterOf)
                     .distinct()
-                    .forEach(this::cluster);
+                    .toList();
+            clusters.forEach(cluster -> causes.forEach(cause -> zeros(cluster, cause)));
+            clusters.forEach(this::cluster);
             Map<String, List<FaultWindow>> byStep = new LinkedHashMap<>();
             result.course().faults().stream()
                     .filter(FaultWindow::lasting)
@@ -156,6 +164,24 @@ public final class MetricsReport implements ReportWriter {
         }
 
         /** Buckets are finer than a second. The last value, at the run's end, is the total. */
+        /**
+         * Where a cause is missing that happened elsewhere: nothing can be taken from no series.
+         */
+        private void zeros(String cluster, Series cause) {
+            boolean isMissing = result.course().series().stream()
+                    .noneMatch(own ->
+                            own.cluster().equals(cluster) && own.name().equals(cause.name()));
+            if (isMissing) {
+                causes(new Series(
+                        cluster,
+                        cause.name(),
+                        cause.title(),
+                        cause.explanation(),
+                        cause.bucketNanos(),
+                        List.of()));
+            }
+        }
+
         private void causes(Series series) {
             Map<String, String> of = of(series.cluster());
             MetricFamily counter = counter("biplane_" + series.name(), series.explanation());
@@ -224,9 +250,10 @@ public final class MetricsReport implements ReportWriter {
                 ends.put(firing.fromNanos(), latest);
             }
             for (long at : seconds()) {
-                boolean active =
-                        ends.floorKey(at) != null && at < ends.floorEntry(at).getValue();
-                gauge("biplane_step_active", "Whether a step of the timeline lasts.")
+                // As with the quantiles, a point stands for the second before it.
+                boolean active = ends.floorKey(at) != null
+                        && at - SECOND_NANOS < ends.floorEntry(at).getValue();
+                gauge("biplane_step_active", "Whether a step lasted in the last second.")
                         .add(of, active ? "1" : "0", timestamp(at));
             }
         }

@@ -21,9 +21,10 @@ import java.util.List;
 
 /**
  * Response times in HdrHistogram's own formats, for its plotters: {@code latency.hlog}, one
- * histogram a second and operation, and {@code latency.hgrm}, the percentiles of all operations
- * that ended ok. Values are nanoseconds, shown in milliseconds; times are virtual seconds since the
- * run's zero.
+ * histogram a second and operation and one without a tag of them all, and {@code latency.hgrm}, the
+ * percentiles of all. As in bounds, what got no answer counts with the time that it waited, and a
+ * refusal does not. Values are nanoseconds, shown in milliseconds; times are virtual seconds since
+ * the run's zero.
  */
 public final class HdrFiles implements ReportWriter {
     /** Three digits, as the rest of the report. */
@@ -67,11 +68,12 @@ public final class HdrFiles implements ReportWriter {
 
     private static void log(VariantResult variant, PrintStream out) {
         HistogramLogWriter writer = new HistogramLogWriter(out);
-        writer.outputComment("[response times in virtual time; the tag is the operation]");
+        writer.outputComment(
+                "[response times in virtual time; the tag is the operation, none is all]");
         writer.outputBaseTime(0);
         writer.outputLegend();
         List<List<RawSample>> samples = variant.traffic().operations().stream()
-                .map(operation -> okOf(variant, operation))
+                .map(operation -> timedOf(variant, operation))
                 .toList();
         long lastNanos = samples.stream()
                 .flatMap(List::stream)
@@ -83,6 +85,7 @@ public final class HdrFiles implements ReportWriter {
             boolean isLast = from + INTERVAL_NANOS >= variant.trace().endedAtNanos();
             long until = isLast ? lastNanos : from + INTERVAL_NANOS;
             long doneBefore = isLast ? Long.MAX_VALUE : until;
+            Histogram all = new Histogram(DIGITS);
             for (int i = 0; i < next.length; i++) {
                 Histogram histogram = new Histogram(DIGITS);
                 while (next[i] < samples.get(i).size()
@@ -91,22 +94,25 @@ public final class HdrFiles implements ReportWriter {
                 }
                 histogram.setTag(tag(variant.traffic().operations().get(i)));
                 writer.outputIntervalHistogram(from / 1e9, until / 1e9, histogram, NANOS_PER_MILLI);
+                all.add(histogram);
             }
+            // The library's own tools read only these unless they are given a tag.
+            writer.outputIntervalHistogram(from / 1e9, until / 1e9, all, NANOS_PER_MILLI);
         }
     }
 
     private static void percentiles(VariantResult variant, PrintStream out) {
         Histogram histogram = new Histogram(DIGITS);
         variant.details().operations().stream()
-                .filter(sample -> sample.ending() == RawSample.Ending.OK)
+                .filter(sample -> sample.ending() != RawSample.Ending.FAIL)
                 .forEach(sample -> histogram.recordValue(sample.responseNanos()));
         histogram.outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MILLI);
     }
 
-    /** What ended ok of an operation, in order of completion. */
-    private static List<RawSample> okOf(VariantResult variant, OperationTotal operation) {
+    /** What was not refused of an operation, in order of completion. */
+    private static List<RawSample> timedOf(VariantResult variant, OperationTotal operation) {
         List<RawSample> samples = new ArrayList<>(variant.details().operations());
-        samples.removeIf(sample -> sample.ending() != RawSample.Ending.OK
+        samples.removeIf(sample -> sample.ending() == RawSample.Ending.FAIL
                 || !sample.load().equals(operation.load())
                 || !sample.operation().equals(operation.operation()));
         samples.sort(Comparator.comparingLong(RawSample::doneAtNanos));

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -215,10 +216,10 @@ final class RunFolderTest {
     }
 
     @Test
-    void the_histogram_log_holds_every_operation_that_ended_ok() throws Exception {
+    void the_histogram_log_holds_every_operation_that_was_not_refused() throws Exception {
         VariantResult variant = sequential.variants().get(0);
-        long ok = variant.details().operations().stream()
-                .filter(sample -> sample.ending() == RawSample.Ending.OK)
+        long timed = variant.details().operations().stream()
+                .filter(sample -> sample.ending() != RawSample.Ending.FAIL)
                 .count();
         Map<String, Long> counts = new TreeMap<>();
         long slowest = 0;
@@ -227,13 +228,17 @@ final class RunFolderTest {
             for (EncodableHistogram next = reader.nextIntervalHistogram();
                     next != null;
                     next = reader.nextIntervalHistogram()) {
-                counts.merge(next.getTag(), ((Histogram) next).getTotalCount(), Long::sum);
+                counts.merge(
+                        Objects.toString(next.getTag(), ""),
+                        ((Histogram) next).getTotalCount(),
+                        Long::sum);
                 slowest = Math.max(slowest, ((Histogram) next).getMaxValue());
             }
         }
 
+        assertThat(counts.remove("")).isEqualTo(timed);
         assertThat(counts.keySet()).containsExactly("main.kv.read", "main.kv.write");
-        assertThat(counts.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(ok);
+        assertThat(counts.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(timed);
         assertThat(slowest).isGreaterThan(500_000_000L);
         assertThat(Files.readString(folder.resolve("turn/latency-virtualized=true.hgrm")))
                 .contains("Percentile", "1.000000000000", "#[Max");
