@@ -399,4 +399,21 @@ class RunTest {
                 .anyMatch(line -> line.contains("} 1 "))
                 .anyMatch(line -> line.contains("} 0 "));
     }
+
+    @Test
+    void when_moreLeasesMoveThanHaveARow_then_theOthersAreCounted() throws Exception {
+        Path file = Files.writeString(folder.resolve("many.yaml"), """
+                scenario: many
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 24 } } } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s } }
+                timeline: [{ at: 1s, drain: n1 }]
+                horizon: 4s
+                """);
+        Session session = session();
+
+        assertThat(session.run("run", file.toString(), "-q")).as(session.err()).isZero();
+
+        assertThat(session.out())
+                .containsPattern("(?:    lease .*\n){6}    and \\d+ more that moved");
+    }
 }

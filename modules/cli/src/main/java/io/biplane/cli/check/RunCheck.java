@@ -49,8 +49,12 @@ public final class RunCheck {
      */
     public record Finding(String check, Outcome outcome, String detail, List<String> witnesses) {}
 
-    /** What the checks of one variant said; none if its scenario asks for none. */
-    public record Findings(String label, List<Finding> all) {}
+    /**
+     * What the checks of one variant said; none if its scenario asks for none.
+     *
+     * @param brokenBeside what else the run has broken, which no history shows
+     */
+    public record Findings(String label, List<Finding> all, List<String> brokenBeside) {}
 
     /** What is told where there is no finding. */
     public static final String NONE_ASKED = "the scenario asks for no check of a history";
@@ -96,7 +100,20 @@ public final class RunCheck {
                         witnesses(finding.witnesses(), history)));
             }
         }
-        return new Findings(label, all);
+        List<String> beside = new ArrayList<>(brokenInTheRun(source, label));
+        beside.removeAll(all.stream().map(Finding::check).toList());
+        return new Findings(label, all, beside);
+    }
+
+    private static List<String> brokenInTheRun(Path source, String label) throws IOException {
+        return !PastRun.isIn(source)
+                ? List.of()
+                : PastRun.read(source).variants().stream()
+                        .filter(variant -> variant.label().equals(label))
+                        .flatMap(variant -> variant.entries().values().stream())
+                        .filter(entry -> entry.outcome().equals("broken"))
+                        .map(PastRun.Entry::name)
+                        .toList();
     }
 
     private static List<String> witnesses(List<HistoryEvent> events, List<HistoryEvent> history) {

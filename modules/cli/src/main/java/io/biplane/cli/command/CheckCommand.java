@@ -187,6 +187,10 @@ final class CheckCommand implements Callable<Integer> {
             if (findings.all().isEmpty()) {
                 print("    " + RunCheck.NONE_ASKED);
             }
+            if (!findings.brokenBeside().isEmpty()) {
+                print("    not judged here, and broken in the run: "
+                        + style.plain(String.join("; ", findings.brokenBeside())));
+            }
         }
         return codes.isEmpty() ? ExitCode.INCONCLUSIVE : ExitCode.worst(codes);
     }

@@ -23,6 +23,7 @@ import io.biplane.report.console.Style;
 import io.biplane.report.console.Summary;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ReportWriter;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -32,6 +33,7 @@ import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -258,7 +260,7 @@ final class ScenarioRunner {
             Summary summary = new Summary(style, flags.isFull(), console::line);
             summary.print(result);
             summary.end(result, report, replay, wallNanos);
-            if (result.stops().contains(CheckResult.Kind.INVARIANT)) {
+            if (result.stops().contains(CheckResult.Kind.INVARIANT) || hasBrokenPromise(result)) {
                 console.line("  explain biplane explain " + folder.path());
             }
         }
@@ -268,6 +270,14 @@ final class ScenarioRunner {
                 annotate();
             }
         }
+    }
+
+    /** The report shows why a bound is broken; what led to a broken check takes a picture. */
+    private static boolean hasBrokenPromise(RunResult result) {
+        return result.variants().stream()
+                .flatMap(variant -> variant.findings().checks().stream())
+                .anyMatch(check -> check.outcome() == Outcome.BROKEN
+                        && FailureClass.of(check).kind() == FailureClass.Kind.CHECK);
     }
 
     /** The report, if it was written. */

@@ -124,4 +124,33 @@ class ChronologyTest {
                         "dark: n1 loses its power",
                         "the run ends on n1, over system.liveness:\nTermsNeverFall: r3 ");
     }
+
+    /** A wrong clock breaks the invariant of leases too, on another range and long before. */
+    @Test
+    void of_several_failures_the_one_is_told_that_shrinking_keeps() throws Exception {
+        String told = told(REAL, """
+                scenario: a stale read
+                clusters:
+                  east:
+                    nodes: 3
+                    version: "24.1"
+                    storage: heap
+                    virtual_clusters: { main: { ranges: 1 } }
+                    replicas: { main.kv: { nodes: [n1, n2, n3], lease: n3 } }
+                clocks: { max_offset: 500ms, max_offset_check: false }
+                load:
+                  warm: { workload: kv, clients: 9, rate: 30/s, keys: 3, timeout: 1s, until: 1s }
+                  kv: { workload: kv, clients: 45, rate: 60/s, read_percent: 85, keys: 5, timeout: 10s, from: 9s, until: 10500ms }
+                timeline:
+                  - { at: 500ms, transfer_lease: { range: system.liveness, to: n1 } }
+                  - { at: 2s, id: behind, clock_jump: { node: n3, by: -10s }, for: 9s }
+                warmup: 0s
+                horizon: 12s
+                expect: { always: [linearizable(kv)] }
+                """);
+        assertThat(told)
+                .contains("single_leaseholder: ")
+                .containsSubsequence(
+                        "'s write is answered", "'s read is answered", "linearizable(kv): ");
+    }
 }

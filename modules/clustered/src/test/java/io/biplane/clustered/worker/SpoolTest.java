@@ -63,7 +63,8 @@ class SpoolTest {
                 "a.yaml",
                 seed,
                 SwarmRun.Verdict.HELD,
-                Optional.of(new SeedRun(seed, SeedRun.Ending.PASSED, List.of(), "", List.of())),
+                Optional.of(new SeedRun(
+                        seed, SeedRun.Ending.PASSED, List.of(), "", List.of(), List.of())),
                 Reach.NONE,
                 SwarmRun.Confirmation.NOT_NEEDED,
                 List.of());

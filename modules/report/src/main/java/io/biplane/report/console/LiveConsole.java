@@ -229,12 +229,12 @@ public final class LiveConsole implements RunObserver {
     @Override
     public void stepCompleted(FaultWindow window) {
         boolean wasTold = healed.remove(window.step());
-        if (window.lasting()
+        if (window.takesTime()
                 && window.untilNanos().isPresent()
                 && (!wasTold || window.healedNanos().isPresent())) {
             event(
                     window.untilNanos().getAsLong(),
-                    window.action().heals() && !wasTold ? "heal" : "done",
+                    window.lasting() && window.action().heals() && !wasTold ? "heal" : "done",
                     window.label());
         }
     }

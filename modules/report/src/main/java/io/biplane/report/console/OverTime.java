@@ -136,9 +136,8 @@ final class OverTime {
                 .filter(lane ->
                         lane.kind() == Lane.Kind.LEASE && lane.segments().size() > 1)
                 .sorted(Comparator.comparingLong(this::heldNanos))
-                .limit(LANES_MAX)
                 .toList();
-        for (Lane lane : moved) {
+        for (Lane lane : moved.subList(0, Math.min(LANES_MAX, moved.size()))) {
             char[] columns = new char[COLUMNS];
             Arrays.fill(columns, '.');
             for (Lane.Segment segment : lane.segments()) {
@@ -151,6 +150,9 @@ final class OverTime {
                         holder(lane.segments().get(lane.segments().size() - 1).value());
             }
             row("lease " + lane.subject(), new String(columns));
+        }
+        if (moved.size() > LANES_MAX) {
+            row("and " + (moved.size() - LANES_MAX) + " more that moved", "");
         }
         if (!moved.isEmpty()) {
             row("", style.dim("number of the node that holds the lease; . nobody"));

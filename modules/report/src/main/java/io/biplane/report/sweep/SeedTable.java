@@ -9,7 +9,6 @@ import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Sweep;
 import io.biplane.testbed.runner.sweep.VariantStatistics;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,27 +37,12 @@ final class SeedTable {
         text.append('\n');
         for (SeedRun run : sweep.runs()) {
             run.variants().forEach(variant -> row(text, run.seed(), variant, names));
-            if (run.isStopped()) {
-                cells(
-                        text,
-                        run.seed(),
-                        Visible.line(stopped(sweep, run)),
-                        run.ending().name(),
-                        "",
-                        "");
+            for (String stopped : run.stoppedVariants()) {
+                cells(text, run.seed(), Visible.line(stopped), run.ending().name(), "", "");
                 text.append("\t".repeat(names.size())).append('\n');
             }
         }
         return text.toString();
-    }
-
-    /** The label of the variant whose stop is told. Of others that are missing nothing is known. */
-    private static String stopped(Sweep sweep, SeedRun run) {
-        return sweep.header().scenarios().stream()
-                .map(scenario -> scenario.variant().label())
-                .filter(label -> run.crash().startsWith(label + " "))
-                .max(Comparator.comparingInt(String::length))
-                .orElse("");
     }
 
     private static void row(

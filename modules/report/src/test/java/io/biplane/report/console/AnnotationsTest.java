@@ -172,6 +172,7 @@ class AnnotationsTest {
                 SeedRun.Ending.CRASHED,
                 List.of(),
                 "at 1s",
+                List.of(),
                 List.of(FailureClass.ofInvariant("Safety: two leaders")));
     }
 
@@ -189,7 +190,7 @@ class AnnotationsTest {
                 OptionalDouble.empty());
         SeedRun.Variant variant = new SeedRun.Variant(
                 "", SeedRun.Ending.FAILED, "", 0, List.of(), List.of(checks), List.of(bound));
-        return new SeedRun(seed, SeedRun.Ending.FAILED, List.of(variant), "", List.of());
+        return new SeedRun(seed, SeedRun.Ending.FAILED, List.of(variant), "", List.of(), List.of());
     }
 
     private static CheckResult check(String name, CheckResult.Kind kind) {

@@ -80,6 +80,7 @@ class SweepFilesTest {
                 first.compareTo(second) > 0 ? first : second,
                 List.of(variant("clients=1", first), variant("clients=2", second)),
                 "",
+                List.of(),
                 List.of());
     }
 
@@ -116,6 +117,6 @@ class SweepFilesTest {
                 OptionalDouble.empty());
         SeedRun.Variant variant = new SeedRun.Variant(
                 "clients=1", Ending.FAILED, "", 0, List.of(), List.of(), List.of(result));
-        return new SeedRun(seed, Ending.FAILED, List.of(variant), "", List.of());
+        return new SeedRun(seed, Ending.FAILED, List.of(variant), "", List.of(), List.of());
     }
 }

@@ -30,6 +30,9 @@ final class LapseReasons {
     /** The renewal that would have kept a lease is due within so long before its end. */
     private static final long DUE_NANOS = BEFORE_EXPIRY_NANOS / 2;
 
+    /** A lease that ends so soon after its holder's clock was set ends by that. Our choice. */
+    private static final long JUMP_NANOS = 100_000_000L;
+
     private final Troubles troubles;
     private final List<LeaseGap> gaps;
 
@@ -58,8 +61,12 @@ final class LapseReasons {
                         found -> found.nanosWithin(at - BEFORE_EXPIRY_NANOS, at) >= RENEWAL_NANOS)
                 .filter(found -> !isLosing || found.touches(at - RENEWAL_NANOS, at))
                 .isPresent();
-        if (hindered.filter(found -> isGrave(found, at)).isPresent()
-                || isLong && !isCut && !isAlone) {
+        boolean isGrave = hindered.filter(found -> isGrave(found, at)).isPresent();
+        Optional<Cause> jump = wrongClock(gap).filter(why -> at - why.atNanos() < JUMP_NANOS);
+        if (jump.isPresent() && !isGrave && !isCut && !isAlone) {
+            return troubles.withStep(because(what, jump.get()), holder);
+        }
+        if (isGrave || isLong && !isCut && !isAlone) {
             return hindered(gap, what, hindered.get());
         }
         Optional<Cause> late = renewedLate(gap, 1);
@@ -207,6 +214,13 @@ final class LapseReasons {
     private boolean isGrave(Trouble found, long at) {
         return found.touches(at - RENEWAL_NANOS, at)
                 && Math.min(troubles.delayNanos(found), found.nanosWithin(0, at)) >= RENEWAL_NANOS;
+    }
+
+    /** Whether a machine has stood still until then for so long that its speed does not matter. */
+    static boolean isStandstill(Trouble found, long at) {
+        return found.kind() == Kind.PAUSE
+                && found.touches(at, at)
+                && found.nanosWithin(0, at) >= RENEWAL_NANOS;
     }
 
     private static boolean isMost(List<String> nodes, Predicate<String> isMeant) {

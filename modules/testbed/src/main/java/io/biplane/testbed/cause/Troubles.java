@@ -155,6 +155,9 @@ public record Troubles(
     Optional<Trouble> hindrance(String host, long from, long until) {
         List<Trouble> all = conditions(host, from, until);
         all.removeIf(condition -> !HINDRANCES.contains(condition.kind()));
+        if (all.stream().anyMatch(found -> LapseReasons.isStandstill(found, until))) {
+            all.removeIf(condition -> condition.kind() == Kind.PROCESSOR);
+        }
         List<Trouble> lasting = all.stream()
                 .filter(condition -> condition.touches(until, until))
                 .toList();

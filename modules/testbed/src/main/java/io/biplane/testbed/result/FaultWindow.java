@@ -29,6 +29,9 @@ public record FaultWindow(
         long fromNanos,
         OptionalLong untilNanos,
         OptionalLong healedNanos) {
+    /** Our choice: what is over so soon is one line of a report. */
+    private static final long MOMENT_NANOS_MAX = 1_000_000_000L;
+
     private static final Pattern READING = Pattern.compile("[^:]*: (?i:SELECT|SHOW|EXPLAIN)");
 
     public FaultWindow {
@@ -125,5 +128,13 @@ public record FaultWindow(
     /** When it was complete in a run that ended then; a moment is over at once. */
     public long endNanos(long runEndNanos) {
         return Math.min(runEndNanos, untilNanos.orElse(lasting ? runEndNanos : fromNanos));
+    }
+
+    /**
+     * Whether a reader would speak of a time during it: it lasts, or it is a moment, such as a
+     * statement, that something held up for more than a second.
+     */
+    public boolean takesTime() {
+        return lasting || untilNanos.orElse(fromNanos) - fromNanos > MOMENT_NANOS_MAX;
     }
 }

@@ -454,14 +454,16 @@ final class NodeVerbs {
             refused.ifPresent(text -> firing.staysDown(node.name() + " is decommissioned"));
             return;
         }
-        if (refused.isPresent()) {
+        // A fault has taken place whatever becomes of the start behind it.
+        boolean isFault = firing.step().verb().facts().fault();
+        if (refused.isPresent() && !isFault && node.endedItself().isEmpty()) {
             progress.refused();
         }
         if (refusal.isPresent()) {
             String otherwise = node.name() + " was not refused with " + node.binary();
             firing.demands(refusal.get(), refused.or(node::serverRefusal), otherwise);
         } else if (node.endedItself().isPresent()) {
-            progress.note(node.name() + " has ended itself again");
+            progress.note(node.name() + " has not come up: it has ended itself");
         } else if (node.hasMetDamage()) {
             String why = node.name() + " stays down with its damaged disk: " + refused.get();
             if (FaultBudget.takesNodesInTurn(firing.step().verb())) {

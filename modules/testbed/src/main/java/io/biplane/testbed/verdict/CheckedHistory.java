@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A load's history as the checkers of general histories take it.
@@ -77,12 +78,13 @@ record CheckedHistory(List<Operation> operations, List<HistoryEvent> events) {
                 .shownBy(witnesses(verdict));
     }
 
-    /** Invocations of the operations in the first anomaly. */
+    /** Invocations of the operations in the first anomaly, and of one that failed and was seen. */
     List<HistoryEvent> witnesses(Verdict verdict) {
         return verdict.anomalies().stream()
                 .limit(1)
-                .map(Anomaly::operations)
-                .flatMap(List::stream)
+                .flatMap(anomaly -> Stream.concat(
+                        anomaly.evidence().beside().stream().filter(other -> !other.isPossible()),
+                        anomaly.operations().stream()))
                 .map(operation -> events.get((int) operation.span().invokeIndex()))
                 .toList();
     }

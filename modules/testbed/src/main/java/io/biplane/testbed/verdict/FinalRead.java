@@ -12,12 +12,16 @@ import java.util.TreeMap;
 /**
  * One read of the final state; a load may need several.
  *
- * @param askedAtNanos when it was asked for: what was acknowledged before has to show
+ * @param asked its invocation: what was acknowledged before has to show
  * @param answeredAtNanos when it was answered: what was begun after cannot show
  * @param rows what it found; empty when it failed
  */
-record FinalRead(long askedAtNanos, long answeredAtNanos, Optional<List<?>> rows) {
+record FinalRead(HistoryEvent asked, long answeredAtNanos, Optional<List<?>> rows) {
     static final String NAME = Operation.FINAL_READ;
+
+    long askedAtNanos() {
+        return asked.atNanos();
+    }
 
     /** Why the first that failed did, behind a colon; nothing if none did. */
     static String whyNot(List<HistoryEvent> events) {
@@ -38,10 +42,10 @@ record FinalRead(long askedAtNanos, long answeredAtNanos, Optional<List<?>> rows
             }
             if (event.type() == HistoryEvent.Type.INVOKE) {
                 open.put(event.process(), reads.size());
-                reads.add(new FinalRead(event.atNanos(), Long.MAX_VALUE, Optional.empty()));
+                reads.add(new FinalRead(event, Long.MAX_VALUE, Optional.empty()));
             } else if (event.type() == HistoryEvent.Type.OK) {
                 int index = open.remove(event.process());
-                long asked = reads.get(index).askedAtNanos();
+                HistoryEvent asked = reads.get(index).asked();
                 List<?> rows = (List<?>) event.value();
                 reads.set(index, new FinalRead(asked, event.atNanos(), Optional.of(rows)));
             }

@@ -71,12 +71,13 @@ public final class HistoryChecks {
                                 "key " + unseen.getKey() + ": " + acknowledged
                                         + " acknowledged writes, and no value at the end",
                                 first.askedAtNanos())
-                        .shownBy(unseen.getValue().stream()
-                                .filter(write -> write.endNanos < first.askedAtNanos())
-                                .map(Write::begin)
-                                .reduce((earlier, later) -> later)
-                                .stream()
-                                .toList());
+                        .shownBy(List.of(
+                                unseen.getValue().stream()
+                                        .filter(write -> write.endNanos < first.askedAtNanos())
+                                        .map(Write::begin)
+                                        .reduce((earlier, later) -> later)
+                                        .orElseThrow(),
+                                first.asked()));
             }
         }
         return readBack == 0
@@ -122,7 +123,7 @@ public final class HistoryChecks {
                                 .shownBy(Stream.of(
                                                 Stream.of(write.begin),
                                                 proof.stream(),
-                                                Stream.of(later.begin))
+                                                Stream.of(later.begin, read.asked()))
                                         .flatMap(part -> part)
                                         .toList()));
                     }
@@ -131,8 +132,9 @@ public final class HistoryChecks {
             }
         }
         return Optional.of(Finding.broken(
-                "key " + key + ": the end shows " + seen + ", which nobody wrote",
-                read.askedAtNanos()));
+                        "key " + key + ": the end shows " + seen + ", which nobody wrote",
+                        read.askedAtNanos())
+                .shownBy(List.of(read.asked())));
     }
 
     private static Map<Long, List<Write>> kvWrites(List<HistoryEvent> events) {
@@ -228,7 +230,7 @@ public final class HistoryChecks {
         java.util.Arrays.fill(balances, initialBalance);
         List<Transfer> doubtful = new ArrayList<>();
         Map<Long, HistoryEvent> open = new TreeMap<>();
-        long acknowledged = 0;
+        List<HistoryEvent> acknowledged = new ArrayList<>();
         for (HistoryEvent event : events) {
             if (!event.f().equals("transfer")) {
                 continue;
@@ -245,7 +247,7 @@ public final class HistoryChecks {
             }
             Transfer transfer = Transfer.of(begin.get().value());
             if (event.type() == HistoryEvent.Type.OK && event.atNanos() < read.askedAtNanos()) {
-                acknowledged++;
+                acknowledged.add(begin.get());
                 balances[transfer.from()] -= transfer.amount();
                 balances[transfer.to()] += transfer.amount();
             } else {
@@ -267,7 +269,32 @@ public final class HistoryChecks {
             }
             balances[(int) account] -= (Long) pair.get(1);
         }
-        return explain(balances, doubtful, acknowledged, read.askedAtNanos());
+        Finding finding = explain(balances, doubtful, acknowledged.size(), read.askedAtNanos());
+        return finding.outcome() == Outcome.BROKEN
+                ? finding.shownBy(Stream.concat(
+                                suspect(balances, acknowledged).stream(), Stream.of(read.asked()))
+                        .toList())
+                : finding;
+    }
+
+    /**
+     * The last transfer whose loss is just what both its accounts are off by; else the first of an
+     * account that is off, behind which the cause may be anywhere.
+     */
+    private static Optional<HistoryEvent> suspect(long[] missing, List<HistoryEvent> transfers) {
+        Optional<HistoryEvent> touching = Optional.empty();
+        for (int i = transfers.size() - 1; i >= 0; i--) {
+            Transfer transfer = Transfer.of(transfers.get(i).value());
+            long from = missing[transfer.from()];
+            long to = missing[transfer.to()];
+            if (to == transfer.amount() && from == -to) {
+                return Optional.of(transfers.get(i));
+            }
+            if (from != 0 || to != 0) {
+                touching = Optional.of(transfers.get(i));
+            }
+        }
+        return touching;
     }
 
     private static Finding explain(

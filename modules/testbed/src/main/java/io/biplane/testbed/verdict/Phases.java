@@ -20,6 +20,9 @@ public final class Phases {
 
     private static final String ALL = "the whole run";
 
+    /** What has waited so long does not just happen to be under way. Our choice. */
+    private static final long HANGS_NANOS = 100_000_000L;
+
     private final List<Phase> phases = new ArrayList<>();
 
     /** How many phases have had each name. */
@@ -53,10 +56,10 @@ public final class Phases {
                 break;
             }
             all.add(quiet, last, reached, fault.fromNanos());
-            long until = fault.lasting()
+            long until = fault.takesTime()
                     ? Math.min(endNanos, fault.untilNanos().orElse(endNanos))
                     : fault.fromNanos();
-            if (fault.lasting()) {
+            if (fault.takesTime()) {
                 all.add("during " + fault.label(), fault.step(), fault.fromNanos(), until);
             }
             if (until >= reached) {
@@ -85,7 +88,8 @@ public final class Phases {
     /**
      * Of the calms, those whose operations a step can catch under way. A mark catches none, nor
      * does a step at the run's end; and what hangs just behind a fault that is over at once, such
-     * as a kill for good, hangs because of that one.
+     * as a kill for good, hangs because of that one. So does what has waited for a while just
+     * behind the end of a step that lasted.
      */
     public static List<Samples.Window> caught(List<FaultWindow> faults, long endNanos) {
         List<FaultWindow> acts = faults.stream()
@@ -98,6 +102,13 @@ public final class Phases {
                     .filter(step -> step.fromNanos() < calm.untilNanos())
                     .mapToLong(step -> step.fromNanos() + Silences.OUTAGE_NANOS_MIN)
                     .reduce(calm.fromNanos(), Math::max);
+            boolean isBehindAnEnd = acts.stream()
+                    .anyMatch(
+                            step -> step.lasting() && step.endNanos(endNanos) == calm.fromNanos());
+            if (isBehindAnEnd) {
+                long recovered = calm.fromNanos() + Silences.OUTAGE_NANOS_MIN;
+                from = Math.max(from, Math.min(recovered, calm.untilNanos() - HANGS_NANOS));
+            }
             if (from < calm.untilNanos()) {
                 caught.add(new Samples.Window(from, calm.untilNanos()));
             }

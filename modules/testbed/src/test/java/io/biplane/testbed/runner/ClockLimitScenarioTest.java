@@ -72,7 +72,7 @@ final class ClockLimitScenarioTest {
                         "10s n2 is started again: fault ahead is over",
                         "15s n3 ends itself",
                         "20s n3 ends itself",
-                        "20s n3 has ended itself again",
+                        "20s n3 has not come up: it has ended itself",
                         "24s n3 is started again: fault behind is over");
         assertThat(result.verdict()).isEqualTo(RunVerdict.PASSED);
     }

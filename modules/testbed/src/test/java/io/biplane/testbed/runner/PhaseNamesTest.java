@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /** Phases are named after what happened, not after what was wanted. */
 final class PhaseNamesTest {
@@ -38,5 +39,29 @@ final class PhaseNamesTest {
                         "after finalize main 24.3, refused",
                         "during upgrade n1 to 23.2, refused",
                         "after upgrade n1 to 23.2, refused");
+    }
+
+    @Test
+    void a_kill_is_not_refused_by_a_start_that_fails_and_a_statement_that_is_held_up_lasts()
+            throws Exception {
+        String text = """
+                scenario: held-up
+                horizon: 9s
+                warmup: 0s
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: {} } } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                timeline:
+                  - { at: 1s, damage_disk: { node: n3, store: records, by: misdirected_write } }
+                  - { at: 2s, kill: n3, for: 1s }
+                  - { at: 5s, id: statement, sql: "CREATE TABLE t (k INT PRIMARY KEY)" }
+                  - { at: 5001ms, pause: all_nodes, for: 2s }
+                """;
+        List<Phase> phases =
+                ScenarioRuns.text(text, 1, folder).variants().get(0).traffic().phases();
+        assertThat(phases).extracting(Phase::name).contains("during kill n3");
+        assertThat(phases)
+                .filteredOn(phase -> phase.step().equals("statement"))
+                .first()
+                .matches(phase -> phase.name().startsWith("during "));
     }
 }

@@ -90,15 +90,18 @@ public final class Violations {
     }
 
     /**
-     * Of what a run was judged by; of several the first check, else the first bound. Empty when
-     * nothing is broken, or when it consists in something that did not happen.
+     * Of what a run was judged by; of several the worst, which is the one that a swarm names and
+     * shrinking keeps. Empty when nothing is broken, or when it consists in something that did not
+     * happen.
      */
     public Optional<Cone> of(Scenario scenario, VariantResult result) {
         Stream<Optional<Ends>> checks = result.findings().checks().stream()
                 .filter(check -> check.outcome() == Outcome.BROKEN)
+                .sorted(Comparator.comparing(FailureClass::of))
                 .map(check -> ends(scenario, result, check));
         Stream<Optional<Ends>> bounds = result.findings().thresholds().stream()
                 .filter(bound -> bound.outcome() == Outcome.BROKEN && !isAbsence(bound))
+                .sorted(Comparator.comparing(FailureClass::of))
                 .map(this::ends);
         return Stream.concat(checks, bounds)
                 .flatMap(Optional::stream)

@@ -198,12 +198,14 @@ public final class StepEffects {
         Set<String> seen = new LinkedHashSet<>();
         List<String> spared = new ArrayList<>();
         boolean areApart = areTwoLeft(verb, sides, runs);
+        boolean isOneNode = sides.stream().flatMap(List::stream).distinct().count() == 1;
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
             int idleCount = 0;
             for (String name : names.get(i)) {
                 if (!seen.add(name)) {
-                    reasons.add(name + " stands on both sides");
+                    // It is still cut from all others that are named.
+                    (isOneNode ? reasons : spared).add(name + " stands on both sides");
                 }
                 Optional<String> why = idle(verb, clusters.node(name), runs);
                 idleCount += why.isPresent() ? 1 : 0;

@@ -135,13 +135,11 @@ public record SwarmRun(
         return run.stream().flatMap(known -> known.failures().stream().skip(1)).toList();
     }
 
-    /** Labels of the variants that came to their end with that; none where nothing is compared. */
+    /** Labels of the variants that have that; none where nothing is compared. */
     public List<String> brokenVariants() {
         return run.stream()
-                .flatMap(known -> known.variants().stream())
-                .filter(variant -> !variant.label().isEmpty()
-                        && failure().filter(variant::has).isPresent())
-                .map(SeedRun.Variant::label)
+                .flatMap(known -> failure().stream().flatMap(known::variantsWith))
+                .filter(label -> !label.isEmpty())
                 .toList();
     }
 

@@ -120,10 +120,7 @@ public record FailureClass(Kind kind, String name, String witness)
                         .map(FailureClass::of),
                 thresholds.stream()
                         .filter(threshold -> threshold.outcome() == Outcome.BROKEN)
-                        .map(threshold -> new FailureClass(
-                                isTooLittle(threshold) ? Kind.ABSENCE : Kind.THRESHOLD,
-                                threshold.threshold().text(),
-                                isOnlyCutOff(threshold) ? "the run ended first" : "")));
+                        .map(FailureClass::of));
     }
 
     /**
@@ -149,7 +146,16 @@ public record FailureClass(Kind kind, String name, String witness)
         return !isAvailability && !isUpper && result.value().orElse(limit) < limit;
     }
 
-    private static FailureClass of(CheckResult check) {
+    /** The class of a bound that is broken. */
+    public static FailureClass of(ThresholdResult threshold) {
+        return new FailureClass(
+                isTooLittle(threshold) ? Kind.ABSENCE : Kind.THRESHOLD,
+                threshold.threshold().text(),
+                isOnlyCutOff(threshold) ? "the run ended first" : "");
+    }
+
+    /** The class of a check that is broken. */
+    public static FailureClass of(CheckResult check) {
         return switch (check.kind()) {
             case ALWAYS ->
                 new FailureClass(

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *
  * @param variants in file order, without those that have stopped before their end
  * @param crash where and why one has, else empty
+ * @param stoppedVariants the labels of all that have stopped, of that one first
  * @param failures what kinds of failure there were, each once, the worst first
  */
 public record SeedRun(
@@ -30,6 +31,7 @@ public record SeedRun(
         Ending ending,
         List<Variant> variants,
         String crash,
+        List<String> stoppedVariants,
         List<FailureClass> failures) {
     /** How a run ended; later ones are worse. */
     public enum Ending {
@@ -94,6 +96,7 @@ public record SeedRun(
 
     public SeedRun {
         variants = List.copyOf(variants);
+        stoppedVariants = List.copyOf(stoppedVariants);
         failures = failures.stream().distinct().sorted().toList();
     }
 
@@ -106,6 +109,7 @@ public record SeedRun(
                 Ending.of(result.verdict()),
                 variants,
                 "",
+                List.of(),
                 failures(variants).toList());
     }
 
@@ -127,8 +131,27 @@ public record SeedRun(
                 crash.kind() == CheckResult.Kind.CRASH ? Ending.CRASHED : Ending.FAILED,
                 others,
                 (label.isEmpty() ? "" : label + " ") + crash.place() + ": " + crash.getMessage(),
+                stopped(crash),
                 Stream.concat(Stream.of(FailureClass.of(crash)), failures(others))
                         .toList());
+    }
+
+    private static List<String> stopped(RunCrashed first) {
+        return Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
+                .filter(RunCrashed.class::isInstance)
+                .map(crash -> ((RunCrashed) crash).variant().label())
+                .distinct()
+                .toList();
+    }
+
+    /** Labels of the variants that have one of its failures; of a stop, all that have stopped. */
+    public Stream<String> variantsWith(FailureClass failure) {
+        List<String> ended = variants.stream()
+                .filter(variant -> variant.has(failure))
+                .map(Variant::label)
+                .toList();
+        // What none has that came to its end is the stop.
+        return ended.isEmpty() && isStopped() ? stoppedVariants.stream() : ended.stream();
     }
 
     /** Whether an invariant, or code that threw, has stopped it. */

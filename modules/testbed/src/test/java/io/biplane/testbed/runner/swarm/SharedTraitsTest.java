@@ -54,7 +54,8 @@ class SharedTraitsTest {
     }
 
     private static SwarmRun broken(long seed, FailureClass failure) {
-        SeedRun run = new SeedRun(seed, SeedRun.Ending.FAILED, List.of(), "", List.of(failure));
+        SeedRun run = new SeedRun(
+                seed, SeedRun.Ending.FAILED, List.of(), "", List.of(), List.of(failure));
         return new SwarmRun(
                 "a.yaml",
                 seed,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
@@ -78,6 +80,25 @@ class FailureClassTest {
     }
 
     @Test
+    void a_stop_names_each_variant_that_has_stopped() throws Exception {
+        List<RunCrashed> stops =
+                ScenarioFile.parse("a.yaml", """
+                        scenario: a
+                        clusters: { east: { nodes: 3 } }
+                        horizon: 1s
+                        compare: { clusters.east.nodes: [3, 4, 5] }
+                        """, Overrides.NONE).scenarios(1).stream()
+                        .map(one ->
+                                new RunCrashed(one.variant(), 5, 6, new InvariantViolation("lost")))
+                        .toList();
+        stops.get(0).addSuppressed(stops.get(2));
+
+        SeedRun run = SeedRun.of(7, stops.get(0));
+
+        assertThat(run.variantsWith(run.failures().get(0))).containsExactly("nodes=3", "nodes=5");
+    }
+
+    @Test
     void code_that_threw_is_known_by_its_place() {
         FailureClass thrown = crash(stopped(1, 1, new IllegalStateException("no 17")));
 
@@ -122,6 +143,7 @@ class FailureClassTest {
                                 SeedRun.Ending.FAILED,
                                 List.of(),
                                 "",
+                                List.of(),
                                 FailureClass.of(checks, List.of()).toList())
                         .failures())
                 .extracting(FailureClass::toString)

@@ -113,6 +113,6 @@ class StatisticsTest {
         SeedRun.Ending ending = checks.isEmpty() ? SeedRun.Ending.PASSED : SeedRun.Ending.FAILED;
         SeedRun.Variant variant =
                 new SeedRun.Variant("", ending, "", 0, List.of(), checks, List.of());
-        return new SeedRun(seed, ending, List.of(variant), "", List.of());
+        return new SeedRun(seed, ending, List.of(variant), "", List.of(), List.of());
     }
 }
