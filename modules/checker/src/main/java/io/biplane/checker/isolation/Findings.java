@@ -50,6 +50,11 @@ final class Findings {
         }
     }
 
+    /** Whether the next of a kind is kept, and not just counted. */
+    boolean keeps(String kind) {
+        return examples.getOrDefault(kind, List.of()).size() < EXAMPLES_MAX;
+    }
+
     private List<Anomaly> count(String kind) {
         counts.merge(kind, 1L, (a, b) -> (Long) a + (Long) b);
         return examples.computeIfAbsent(kind, name -> new ArrayList<>());

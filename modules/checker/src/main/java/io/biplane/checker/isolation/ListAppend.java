@@ -310,6 +310,10 @@ final class ListAppend implements Inference {
     }
 
     private void lostUpdate(ListKey list, ListKey.Update update, Txn other) {
+        if (!findings.keeps("lost-update")) {
+            findings.add("lost-update", list.key, () -> "");
+            return;
+        }
         Supplier<String> seen = () -> Findings.brief(update.seen()) + " from " + list.key;
         boolean isUpdate = list.updates.stream()
                 .anyMatch(that -> that.txn() == other && that.seen().equals(update.seen()));

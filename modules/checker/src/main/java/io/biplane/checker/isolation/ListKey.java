@@ -156,7 +156,8 @@ final class ListKey {
     /** Those who read the order as far as a version. */
     Stream<Txn> readersOfVersion(int version) {
         return reads.stream()
-                .filter(read -> read.seen.size() > version && isBeginning(read.seen))
+                .filter(read -> read.seen.size() > version
+                        && read.seen.get(version).equals(order().get(version)))
                 .map(Read::txn);
     }
 

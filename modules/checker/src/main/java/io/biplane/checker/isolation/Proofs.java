@@ -9,12 +9,15 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Evidence;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Cycles in words: who comes before whom, and why. */
 final class Proofs {
@@ -41,6 +44,8 @@ final class Proofs {
         for (int i = 0; i < cycle.length(); i++) {
             if (from(cycle, i).isOk()) {
                 acknowledged++;
+            }
+            if (from(cycle, i).isOk() && !from(cycle, i + 1).isOk()) {
                 Set<Object> keys = inference.overwritten(from(cycle, i), from(cycle, i + 1));
                 for (int next = i + 1; !from(cycle, next).isOk(); next++) {
                     keys.retainAll(inference.overwritten(from(cycle, next), from(cycle, next + 1)));
@@ -131,27 +136,27 @@ final class Proofs {
      * of unknown outcome one that shows that it took effect.
      */
     private List<Txn> readers(Cycle cycle) {
-        List<Txn> known = new ArrayList<>();
-        for (int i = 0; i < cycle.length(); i++) {
-            known.add(from(cycle, i));
-        }
+        BitSet isTold = new BitSet();
+        cycle.steps().forEach(step -> isTold.set(step.node()));
+        List<Txn> readers = new ArrayList<>();
         // One that is told of already, or else the first that returned.
-        Comparator<Txn> best = Comparator.<Txn, Boolean>comparing(txn -> !known.contains(txn))
+        Comparator<Txn> best = Comparator.<Txn, Boolean>comparing(txn -> !isTold.get(txn.id()))
                 .thenComparing(Txn.BY_RETURN);
+        Consumer<Stream<Txn>> tellOne = all -> all.min(best).ifPresent(reader -> {
+            isTold.set(reader.id());
+            readers.add(reader);
+        });
         for (int i = 0; i < cycle.length(); i++) {
             if (cycle.steps().get(i).kind() == Edges.WW) {
-                inference
-                        .readersOfOrder(from(cycle, i), from(cycle, i + 1))
-                        .min(best)
-                        .ifPresent(known::add);
+                tellOne.accept(inference.readersOfOrder(from(cycle, i), from(cycle, i + 1)));
             }
         }
         for (int i = 0; i < cycle.length(); i++) {
             if (!from(cycle, i).isOk()) {
-                inference.readersOf(from(cycle, i)).min(best).ifPresent(known::add);
+                tellOne.accept(inference.readersOf(from(cycle, i)));
             }
         }
-        return known.subList(cycle.length(), known.size());
+        return readers;
     }
 
     /** The operations of the cycle come first, then the others that the argument needs. */

@@ -9,7 +9,6 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Evidence;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,9 +23,6 @@ final class Explanation {
     /** Operations drawn beside those in conflict. */
     private static final int BESIDE_MAX = 24;
 
-    /** Failed operations that are tried as what was seen. Our choice: each takes a search. */
-    private static final int FAILED_MAX = 16;
-
     private static final int STATE_LENGTH_MAX = 80;
 
     private Explanation() {}
@@ -34,27 +30,29 @@ final class Explanation {
     /**
      * A part that fails.
      *
-     * @param subject the part's name; empty if the object has one part
-     * @param operations all of the part, also those that failed
+     * @param part what the model calls it
+     * @param operations all of the part
      * @param end the event by which they are in conflict
      * @param guess operations that probably matter, the surest first
      */
     record Failure<S>(
             Model<S> model,
-            String subject,
+            Object part,
             List<Operation> operations,
             long end,
             List<Operation> guess,
             boolean usesShortcuts) {
         /** The failure explained. */
-        Anomaly explained(ConflictShrinker.Budget budget) throws ModelMismatchException {
-            return Explanation.of(this, budget);
+        Anomaly explained(ConflictShrinker.Budget budget, Refusals refusals)
+                throws ModelMismatchException {
+            return Explanation.of(this, budget, refusals);
         }
     }
 
-    private static <S> Anomaly of(Failure<S> failure, ConflictShrinker.Budget budget)
+    private static <S> Anomaly of(
+            Failure<S> failure, ConflictShrinker.Budget budget, Refusals refusals)
             throws ModelMismatchException {
-        List<Operation> prefix = Refusals.possible(failure.operations, failure.end);
+        List<Operation> prefix = Operations.prefix(failure.operations, failure.end);
         ConflictShrinker.Smallest conflict = ConflictShrinker.shrink(
                 new Judge<>(failure.model, failure.usesShortcuts), prefix, failure.guess, budget);
         List<Operation> operations = conflict.operations();
@@ -67,11 +65,12 @@ final class Explanation {
         if (operations.size() > SPELLED_MAX) {
             text.append("  …\n");
         }
-        Optional<Operation> missed = missed(failure, prefix, budget);
+        Refusals.Share share = refusals.shareIn(failure, prefix, conflict.forgotten());
         List<Evidence.Placed> attempt =
-                reason(failure, conflict, missed.isEmpty(), budget.limits(), text);
-        missed.ifPresent(
-                failed -> text.append("all would fit if this had taken effect, but it failed:\n  ")
+                reason(failure, conflict, share.seen().isEmpty(), budget.limits(), text);
+        share.seen()
+                .ifPresent(failed -> text.append(
+                                "this failed; had it taken effect, then or later, all would fit:\n  ")
                         .append(failed.describe())
                         .append('\n'));
         if (operations.size() > 1) {
@@ -81,37 +80,16 @@ final class Explanation {
                                     + " be put in order;\n"
                             : "whether all of them are needed was not found out within the limits;\n");
         }
-        text.append("the first ").append(failure.end + 1).append(" events show it");
+        text.append("the first ").append(share.lastEvent() + 1).append(" events show it");
         List<Operation> beside = new ArrayList<>(beside(prefix, operations));
-        missed.ifPresent(beside::add);
+        share.seen().ifPresent(beside::add);
         return new Anomaly(
                 "non-linearizable",
-                failure.subject,
+                LinearizabilityChecker.subject(failure.part),
                 text.toString(),
                 operations,
                 new Evidence(List.of(), attempt, beside),
-                failure.end);
-    }
-
-    /** Of the last operations that failed the latest with whose effect the prefix would fit. */
-    private static <S> Optional<Operation> missed(
-            Failure<S> failure, List<Operation> prefix, ConflictShrinker.Budget budget)
-            throws ModelMismatchException {
-        Judge<S> judge = new Judge<>(failure.model, failure.usesShortcuts);
-        List<Operation> failed = failure.operations.stream()
-                .filter(one -> !one.isPossible() && one.span().returnIndex() <= failure.end)
-                .sorted(Comparator.comparingLong(one -> -one.span().returnIndex()))
-                .limit(FAILED_MAX)
-                .toList();
-        for (Operation one : failed) {
-            List<Operation> with = new ArrayList<>(prefix);
-            with.add(one.forgotten());
-            with.sort(Comparator.comparingLong(each -> each.span().invokeIndex()));
-            if (budget.judge(judge, with) == Judge.Answer.FITS) {
-                return Optional.of(one);
-            }
-        }
-        return Optional.empty();
+                share.lastEvent());
     }
 
     private static String opening(int count, int others) {

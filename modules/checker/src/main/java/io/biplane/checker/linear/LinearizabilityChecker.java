@@ -1,7 +1,7 @@
 package io.biplane.checker.linear;
 
-import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Operations;
 import io.biplane.checker.model.Model;
 import io.biplane.checker.model.ModelMismatchException;
 import io.biplane.checker.verdict.Anomaly;
@@ -46,14 +46,13 @@ public final class LinearizabilityChecker {
     private static Verdict check(
             List<Operation> operations, Model<?> model, Limits limits, boolean useShortcuts) {
         Tally tally = new Tally("linearizable " + model.name(), limits);
-        Refusals refusals = new Refusals(operations, model);
         try {
             for (Map.Entry<Object, List<Operation>> part :
                     split(operations, model).entrySet()) {
                 tally.parts++;
-                judge(part.getKey(), model, part.getValue(), refusals, useShortcuts, tally);
+                judge(part.getKey(), model, part.getValue(), useShortcuts, tally);
             }
-            return tally.verdict(operations.size());
+            return tally.verdict(operations);
         } catch (ModelMismatchException e) {
             return Verdict.unknown(tally.checker, e.getMessage(), new TreeMap<>());
         }
@@ -75,7 +74,6 @@ public final class LinearizabilityChecker {
             Object key,
             Model<S> model,
             List<Operation> operations,
-            Refusals refusals,
             boolean usesShortcuts,
             Tally tally)
             throws ModelMismatchException {
@@ -86,8 +84,7 @@ public final class LinearizabilityChecker {
         if (result.answer() == Judge.Answer.UNKNOWN) {
             tally.gaveUp(subject(key), result.progress());
         } else if (result.answer() == Judge.Answer.FAILS) {
-            List<Operation> all = refusals.addedTo(operations, key);
-            tally.failed(smallest(key, model, judge, all, result, usesShortcuts, tally));
+            tally.failed(smallest(key, model, judge, operations, result, usesShortcuts, tally));
         }
     }
 
@@ -95,8 +92,6 @@ public final class LinearizabilityChecker {
      * The failure at the end of the smallest failing prefix, found by bisection. A search knows
      * results before they return: what it got stuck at may still fit as long as a later return is
      * not known. If the limits end that, the smallest found so far is taken.
-     *
-     * @param operations with those that failed, which may take effect as long as they have not
      */
     private static <S> Explanation.Failure<S> smallest(
             Object key,
@@ -108,7 +103,7 @@ public final class LinearizabilityChecker {
             Tally tally)
             throws ModelMismatchException {
         long[] ends = operations.stream()
-                .filter(operation -> operation.outcome() != EventType.INFO)
+                .filter(Operation::isOk)
                 .mapToLong(operation -> operation.span().returnIndex())
                 .filter(end -> end >= whole.stuckAt())
                 .sorted()
@@ -125,7 +120,7 @@ public final class LinearizabilityChecker {
                     : tries == 1 && fails == likely ? likely - 1 : (fits + fails) >>> 1;
             tries++;
             Judge.Result result =
-                    judge.judge(Refusals.possible(operations, ends[next]), tally.left());
+                    judge.judge(Operations.prefix(operations, ends[next]), tally.left());
             tally.steps += result.steps();
             if (result.answer() == Judge.Answer.FAILS) {
                 fails = next;
@@ -136,11 +131,10 @@ public final class LinearizabilityChecker {
                 tally.isSmallestPrefix &= result.answer() == Judge.Answer.FITS;
             }
         }
-        return new Explanation.Failure<>(
-                model, subject(key), operations, ends[fails], guess, usesShortcuts);
+        return new Explanation.Failure<>(model, key, operations, ends[fails], guess, usesShortcuts);
     }
 
-    private static String subject(Object key) {
+    static String subject(Object key) {
         return key instanceof io.biplane.checker.history.Nil ? "" : "key " + key;
     }
 
@@ -181,7 +175,8 @@ public final class LinearizabilityChecker {
             undecided.add((subject.isEmpty() ? "" : subject + ": ") + progress);
         }
 
-        Verdict verdict(int operations) throws ModelMismatchException {
+        Verdict verdict(List<Operation> history) throws ModelMismatchException {
+            int operations = history.size();
             SortedMap<String, Object> facts = new TreeMap<>();
             facts.put("operations", (long) operations);
             facts.put("parts", (long) parts);
@@ -197,9 +192,10 @@ public final class LinearizabilityChecker {
             if (failed > 0) {
                 facts.put("smallest_prefix", isSmallestPrefix);
                 ConflictShrinker.Budget budget = new ConflictShrinker.Budget(limits);
+                Refusals refusals = new Refusals(history, failures.get(0).model(), limits);
                 List<Anomaly> anomalies = new ArrayList<>();
                 for (Explanation.Failure<?> failure : failures) {
-                    anomalies.add(failure.explained(budget));
+                    anomalies.add(failure.explained(budget, refusals));
                 }
                 return Verdict.invalid(
                         checker,

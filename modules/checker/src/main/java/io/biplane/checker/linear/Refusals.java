@@ -1,44 +1,48 @@
 package io.biplane.checker.linear;
 
 import io.biplane.checker.history.Operation;
-import io.biplane.checker.history.Operations;
 import io.biplane.checker.model.Model;
 import io.biplane.checker.model.ModelMismatchException;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The operations that failed. No verdict needs them, but an explanation does: one may be what
- * another has seen. Mutable: they are sorted into parts when the first part fails.
+ * another has seen. Mutable: it has a budget of its own, as each of them makes a search longer.
  */
 final class Refusals {
-    private final List<Operation> history;
-    private final Model<?> model;
+    /** Failed operations that are tried as what was seen. Our choice: each takes a search. */
+    private static final int TRIED_MAX = 16;
+
     private final Map<Object, List<Operation>> byPart = new LinkedHashMap<>();
-    private boolean areSorted;
+    private final ConflictShrinker.Budget budget;
 
-    Refusals(List<Operation> history, Model<?> model) {
-        this.history = history;
-        this.model = model;
+    /**
+     * What they have to do with a conflict.
+     *
+     * @param lastEvent by which it is one: an operation may take effect as long as it has not
+     *     failed
+     * @param seen one with whose effect all would fit
+     */
+    record Share(long lastEvent, Optional<Operation> seen) {}
+
+    Refusals(List<Operation> history, Model<?> model, Limits limits) {
+        this.budget = new ConflictShrinker.Budget(limits);
+        history.stream()
+                .filter(operation -> !operation.isPossible())
+                .sorted(Comparator.comparingLong(operation -> operation.span().returnIndex()))
+                .forEach(failed -> add(failed, model));
     }
 
-    /** The other operations of a part together with its failed ones, by invocation. */
-    List<Operation> addedTo(List<Operation> others, Object part) {
-        if (!areSorted) {
-            areSorted = true;
-            history.stream().filter(operation -> !operation.isPossible()).forEach(this::add);
-        }
-        List<Operation> all = new ArrayList<>(others);
-        all.addAll(byPart.getOrDefault(part, List.of()));
-        all.sort(Comparator.comparingLong(operation -> operation.span().invokeIndex()));
-        return all;
-    }
-
-    private void add(Operation failed) {
+    private void add(Operation failed, Model<?> model) {
         try {
             Object part = model.partition(failed.forgotten());
             model.bind(failed.forgotten());
@@ -48,10 +52,74 @@ final class Refusals {
         }
     }
 
-    /** What was known at an event, without what had failed by then. */
-    static List<Operation> possible(List<Operation> operations, long end) {
-        return Operations.prefix(operations, end).stream()
-                .filter(Operation::isPossible)
-                .toList();
+    /**
+     * Of a part that fails.
+     *
+     * @param prefix its operations up to the conflict's end
+     * @param conflict the same with all forgotten that are not in conflict
+     */
+    <S> Share shareIn(
+            Explanation.Failure<S> failure, List<Operation> prefix, List<Operation> conflict)
+            throws ModelMismatchException {
+        Judge<S> judge = new Judge<>(failure.model(), failure.usesShortcuts());
+        Map<Boolean, List<Operation>> byEnd =
+                byPart.getOrDefault(failure.part(), List.of()).stream()
+                        .filter(failed -> failed.span().invokeIndex() <= failure.end())
+                        .collect(Collectors.partitioningBy(
+                                failed -> failed.span().returnIndex() > failure.end()));
+        List<Operation> underWay = byEnd.get(true);
+        int needed = needed(judge, conflict, underWay);
+        List<Operation> tried = new ArrayList<>(underWay.subList(Math.max(0, needed - 1), needed));
+        tried.addAll(lastUnrepeated(byEnd.get(false), prefix));
+        long lastEvent = needed == 0 ? failure.end() : tried.get(0).span().returnIndex();
+        for (Operation failed : tried) {
+            if (budget.judge(judge, with(prefix, List.of(failed))) == Judge.Answer.FITS) {
+                return new Share(lastEvent, Optional.of(failed));
+            }
+        }
+        return new Share(lastEvent, Optional.empty());
+    }
+
+    /**
+     * How many of those under way have to fail, in their order, until the conflict is known to be
+     * one.
+     */
+    private int needed(Judge<?> judge, List<Operation> conflict, List<Operation> underWay)
+            throws ModelMismatchException {
+        int tooFew = -1;
+        int enough = underWay.size();
+        while (tooFew + 1 < enough) {
+            int next = tooFew < 0 ? 0 : (tooFew + enough) >>> 1; // mostly none is needed
+            List<Operation> open = underWay.subList(next, underWay.size());
+            if (budget.judge(judge, with(conflict, open)) == Judge.Answer.FAILS) {
+                enough = next;
+            } else {
+                tooFew = next;
+            }
+        }
+        return enough;
+    }
+
+    /**
+     * The latest first. What somebody else has asked for too, as a retry does, explains too much.
+     */
+    private static List<Operation> lastUnrepeated(List<Operation> failed, List<Operation> others) {
+        Set<List<Object>> asked = new LinkedHashSet<>();
+        others.forEach(other -> asked.add(List.of(other.f(), other.input())));
+        List<Operation> last = new ArrayList<>();
+        for (int i = failed.size() - 1; i >= 0 && last.size() < TRIED_MAX; i--) {
+            if (asked.add(List.of(failed.get(i).f(), failed.get(i).input()))) {
+                last.add(failed.get(i));
+            }
+        }
+        return last;
+    }
+
+    /** Together with failed ones, as if nobody knew what came of these; by invocation. */
+    private static List<Operation> with(List<Operation> operations, List<Operation> failed) {
+        List<Operation> all = new ArrayList<>(operations);
+        failed.forEach(one -> all.add(one.forgotten()));
+        all.sort(Comparator.comparingLong(operation -> operation.span().invokeIndex()));
+        return all;
     }
 }

@@ -131,7 +131,10 @@ class AgainstBruteForceTest {
     private static void checkPrefix(
             List<Operation> operations, NaiveObject object, Verdict verdict, boolean isSplit) {
         long end = verdict.anomalies().get(0).lastEventIndex();
-        for (int less = 0; less < 2; less++) {
+        // While a conflict waits for an operation to fail, another one may come about.
+        boolean isFailure = operations.stream()
+                .anyMatch(one -> !one.isPossible() && one.span().returnIndex() == end);
+        for (int less = 0; less < (isFailure ? 1 : 2); less++) {
             List<Operation> prefix = prefix(operations, end - less);
             boolean fits = isSplit
                     ? everyPartIsLinearizable(prefix, object)

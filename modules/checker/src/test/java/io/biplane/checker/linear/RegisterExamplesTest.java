@@ -115,7 +115,37 @@ class RegisterExamplesTest {
                 .get(0);
         assertThat(anomaly.lastEventIndex()).isEqualTo(3);
         assertThat(anomaly.explanation())
-                .contains("but it failed:\n  process 0 write [x, 3]", "the first 4 events")
+                .contains("all would fit:\n  process 0 write [x, 3]", "the first 4 events")
                 .doesNotContain("nobody had asked");
+    }
+
+    /** Forty writes that fail at the very end, one that is retried, and a plain stale read. */
+    @Test
+    void operations_that_fail_late_or_are_retried_cost_no_steps_and_take_no_blame()
+            throws Exception {
+        StringBuilder text = new StringBuilder();
+        String line = "{\"process\":%d,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s,\"time\":0}\n";
+        for (int i = 10; i < 50; i++) {
+            text.append(line.formatted(i, "invoke", "write", "[\"x\"," + i + "]"));
+        }
+        for (String row :
+                List.of("fail write 5", "ok write 5", "ok write 6", "ok read 6", "ok read 5")) {
+            String[] words = row.split(" ");
+            String value = "[\"x\"," + words[2] + "]";
+            text.append(line.formatted(
+                    0, "invoke", words[1], words[1].equals("read") ? "[\"x\"]" : value));
+            text.append(line.formatted(0, words[0], words[1], value));
+        }
+        for (int i = 10; i < 50; i++) {
+            text.append(line.formatted(i, "fail", "write", "[\"x\"," + i + "]"));
+        }
+        Verdict verdict = LinearizabilityChecker.check(
+                Operations.pair(new HistoryReader().readAll(new StringReader(text.toString()))),
+                RegisterModel.keyed(),
+                Limits.DEFAULT);
+
+        assertThat(verdict.facts()).containsEntry("steps", 0L);
+        assertThat(verdict.anomalies().get(0).lastEventIndex()).isEqualTo(49);
+        assertThat(verdict.anomalies().get(0).explanation()).doesNotContain("all would fit");
     }
 }
