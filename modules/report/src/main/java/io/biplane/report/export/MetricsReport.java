@@ -251,8 +251,8 @@ public final class MetricsReport implements ReportWriter {
             }
             for (long at : seconds()) {
                 // As with the quantiles, a point stands for the second before it.
-                boolean active = ends.floorKey(at) != null
-                        && at - SECOND_NANOS < ends.floorEntry(at).getValue();
+                boolean active = ends.lowerKey(at) != null
+                        && at - SECOND_NANOS < ends.lowerEntry(at).getValue();
                 gauge("biplane_step_active", "Whether a step lasted in the last second.")
                         .add(of, active ? "1" : "0", timestamp(at));
             }

@@ -30,7 +30,9 @@ final class LapseReasons {
     /** The renewal that would have kept a lease is due within so long before its end. */
     private static final long DUE_NANOS = BEFORE_EXPIRY_NANOS / 2;
 
-    /** A lease that ends so soon after its holder's clock was set ends by that. Our choice. */
+    /**
+     * A lease that ends so soon after its holder's clock was set ahead ends by that. Our choice.
+     */
     private static final long JUMP_NANOS = 100_000_000L;
 
     private final Troubles troubles;
@@ -62,7 +64,9 @@ final class LapseReasons {
                 .filter(found -> !isLosing || found.touches(at - RENEWAL_NANOS, at))
                 .isPresent();
         boolean isGrave = hindered.filter(found -> isGrave(found, at)).isPresent();
-        Optional<Cause> jump = wrongClock(gap).filter(why -> at - why.atNanos() < JUMP_NANOS);
+        Optional<Cause> jump = wrongClock(
+                        gap, troubles.ofSteps(step -> step.action().aheadNanos() >= RENEWAL_NANOS))
+                .filter(why -> at - why.atNanos() < JUMP_NANOS);
         if (jump.isPresent() && !isGrave && !isCut && !isAlone) {
             return troubles.withStep(because(what, jump.get()), holder);
         }
@@ -79,7 +83,7 @@ final class LapseReasons {
         if (isAlone || stopsHeartbeats(gap, out)) {
             return unheard(gap, what, others);
         }
-        Optional<Cause> clock = wrongClock(gap);
+        Optional<Cause> clock = wrongClock(gap, troubles);
         if (clock.isEmpty() && renewedLate(gap, 2).isPresent()) {
             return List.of(because(what, late.orElseThrow()));
         }
@@ -292,7 +296,7 @@ final class LapseReasons {
     }
 
     /** Leases end by the clock: one that is wrong ends them too early. */
-    private Optional<Cause> wrongClock(LeaseGap gap) {
+    private static Optional<Cause> wrongClock(LeaseGap gap, Troubles troubles) {
         return troubles.clockStep(
                         gap.holder(), gap.fromNanos() - BEFORE_EXPIRY_NANOS, gap.fromNanos())
                 .map(from -> new Cause(

@@ -52,15 +52,21 @@ public record FaultWindow(
      * @param subject what it is done to, as far as causes depend on that
      * @param delayNanos about how long it holds up one request that it meets: 0 for not by itself,
      *     {@link #STOPS} for as long as it lasts
+     * @param aheadNanos how far it sets a clock ahead at once; 0 if it does not
      */
     public record Action(
-            String verb, boolean isFault, boolean heals, Subject subject, long delayNanos) {
+            String verb,
+            boolean isFault,
+            boolean heals,
+            Subject subject,
+            long delayNanos,
+            long aheadNanos) {
         /** Lets nothing pass. */
         public static final long STOPS = Long.MAX_VALUE;
 
         /** One that lets nothing pass. */
         public Action(String verb, boolean isFault, boolean heals, Subject subject) {
-            this(verb, isFault, heals, subject, STOPS);
+            this(verb, isFault, heals, subject, STOPS, 0);
         }
 
         /** Whether it harms what a disk holds, and not its speed: that outlasts it. */

@@ -94,7 +94,12 @@ public final class Translation {
     static Action action(Verb verb) {
         VerbFacts facts = verb.facts();
         return new Action(
-                facts.word(), facts.fault(), facts.heals(), subject(verb), delayNanos(verb));
+                facts.word(),
+                facts.fault(),
+                facts.heals(),
+                subject(verb),
+                delayNanos(verb),
+                verb instanceof MachineFault.ClockJump jump ? Math.max(0, jump.byNanos()) : 0);
     }
 
     /** Good enough to tell a grave fault from a slight one, and no more. */

@@ -51,15 +51,18 @@ public final class Phases {
         all.add(Phase.WARM_UP, "", 0, reached);
         String quiet = first < endNanos ? Phase.BEFORE : reached > 0 ? AFTER_WARM_UP : ALL;
         String last = "";
+        long healed = 0;
         for (FaultWindow fault : inOrder(faults)) {
             if (fault.fromNanos() >= endNanos) {
                 break;
             }
             all.add(quiet, last, reached, fault.fromNanos());
-            long until = fault.takesTime()
+            // A statement that is sent amid a fault waits for that one, whose recovery it is.
+            boolean takesTime = fault.lasting() || fault.takesTime() && fault.fromNanos() >= healed;
+            long until = takesTime
                     ? Math.min(endNanos, fault.untilNanos().orElse(endNanos))
                     : fault.fromNanos();
-            if (fault.takesTime()) {
+            if (takesTime) {
                 all.add("during " + fault.label(), fault.step(), fault.fromNanos(), until);
             }
             if (until >= reached) {
@@ -67,6 +70,7 @@ public final class Phases {
                 last = fault.step();
             }
             reached = Math.max(reached, until);
+            healed = fault.lasting() ? Math.max(healed, until) : healed;
         }
         all.add(quiet, last, reached, endNanos);
         return all.phases;
@@ -102,13 +106,11 @@ public final class Phases {
                     .filter(step -> step.fromNanos() < calm.untilNanos())
                     .mapToLong(step -> step.fromNanos() + Silences.OUTAGE_NANOS_MIN)
                     .reduce(calm.fromNanos(), Math::max);
-            boolean isBehindAnEnd = acts.stream()
-                    .anyMatch(
-                            step -> step.lasting() && step.endNanos(endNanos) == calm.fromNanos());
-            if (isBehindAnEnd) {
-                long recovered = calm.fromNanos() + Silences.OUTAGE_NANOS_MIN;
-                from = Math.max(from, Math.min(recovered, calm.untilNanos() - HANGS_NANOS));
-            }
+            long recovered = acts.stream()
+                    .filter(step -> step.lasting() && step.endNanos(endNanos) <= calm.fromNanos())
+                    .mapToLong(step -> step.endNanos(endNanos) + Silences.OUTAGE_NANOS_MIN)
+                    .reduce(from, Math::max);
+            from = Math.max(from, Math.min(recovered, calm.untilNanos() - HANGS_NANOS));
             if (from < calm.untilNanos()) {
                 caught.add(new Samples.Window(from, calm.untilNanos()));
             }

@@ -42,6 +42,27 @@ final class PhaseNamesTest {
     }
 
     @Test
+    void a_statement_that_waits_for_a_fault_leaves_it_its_recovery() throws Exception {
+        String text = """
+                scenario: amid
+                horizon: 9s
+                warmup: 0s
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: {} } } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                timeline:
+                  - { at: 1s, pause: all_nodes, for: 3s }
+                  - { at: 2s, sql: "CREATE TABLE t (k INT PRIMARY KEY)" }
+                """;
+        assertThat(ScenarioRuns.text(text, 1, folder)
+                        .variants()
+                        .get(0)
+                        .traffic()
+                        .phases())
+                .extracting(Phase::name)
+                .containsExactly("before", "during pause n1,n2,n3", "after pause n1,n2,n3");
+    }
+
+    @Test
     void a_kill_is_not_refused_by_a_start_that_fails_and_a_statement_that_is_held_up_lasts()
             throws Exception {
         String text = """

@@ -198,14 +198,17 @@ public final class StepEffects {
         Set<String> seen = new LinkedHashSet<>();
         List<String> spared = new ArrayList<>();
         boolean areApart = areTwoLeft(verb, sides, runs);
-        boolean isOneNode = sides.stream().flatMap(List::stream).distinct().count() == 1;
         for (int i = 0; i < names.size(); i++) {
             List<String> own = new ArrayList<>();
             int idleCount = 0;
             for (String name : names.get(i)) {
                 if (!seen.add(name)) {
-                    // It is still cut from all others that are named.
-                    (isOneNode ? reasons : spared).add(name + " stands on both sides");
+                    // It is still cut from all others that are named and run.
+                    boolean isCut = hasOther(name, verb, sides, runs);
+                    boolean areDown = !isCut && hasOther(name, verb, sides, node -> true);
+                    (isCut ? spared : reasons)
+                            .add(name + " stands on both sides"
+                                    + (areDown ? ", and the others do not run" : ""));
                 }
                 Optional<String> why = idle(verb, clusters.node(name), runs);
                 idleCount += why.isPresent() ? 1 : 0;
@@ -229,6 +232,17 @@ public final class StepEffects {
                         reasons.stream().map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why)),
                         spared.stream().map(why -> new Miss(StepOutcome.Ending.IN_PART, why)))
                 .toList();
+    }
+
+    /** Whether the sides have clients, or another node that the verb does something to. */
+    private boolean hasOther(
+            String name, Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
+        List<List<String>> nodes = withoutClients(sides);
+        return !nodes.equals(sides)
+                || nodes.stream()
+                        .flatMap(List::stream)
+                        .anyMatch(other -> !other.equals(name)
+                                && idle(verb, clusters.node(other), runs).isEmpty());
     }
 
     /**
