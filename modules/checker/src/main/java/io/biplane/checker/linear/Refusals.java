@@ -22,7 +22,7 @@ final class Refusals {
     /** Failed operations that are tried as what was seen. Our choice: each takes a search. */
     private static final int TRIED_MAX = 16;
 
-    private final Map<Object, List<Operation>> byPart = new LinkedHashMap<>();
+    private final Map<Object, List<Failed>> byPart = new LinkedHashMap<>();
     private final ConflictShrinker.Budget budget;
 
     /**
@@ -34,6 +34,13 @@ final class Refusals {
      */
     record Share(long lastEvent, Optional<Operation> seen) {}
 
+    /** @param unknown what it would have done to one part */
+    private record Failed(Operation operation, Operation unknown) {
+        Operation.Span span() {
+            return operation.span();
+        }
+    }
+
     Refusals(List<Operation> history, Model<?> model, Limits limits) {
         this.budget = new ConflictShrinker.Budget(limits);
         history.stream()
@@ -44,9 +51,12 @@ final class Refusals {
 
     private void add(Operation failed, Model<?> model) {
         try {
-            Object part = model.partition(failed.forgotten());
-            model.bind(failed.forgotten());
-            byPart.computeIfAbsent(part, name -> new ArrayList<>()).add(failed);
+            for (Map.Entry<Object, Operation> there :
+                    model.hadItHappened(failed).entrySet()) {
+                model.bind(there.getValue());
+                byPart.computeIfAbsent(there.getKey(), part -> new ArrayList<>())
+                        .add(new Failed(failed, there.getValue()));
+            }
         } catch (ModelMismatchException e) {
             // What makes no sense to the model may well have failed for that, and explains nothing.
         }
@@ -62,19 +72,18 @@ final class Refusals {
             Explanation.Failure<S> failure, List<Operation> prefix, List<Operation> conflict)
             throws ModelMismatchException {
         Judge<S> judge = new Judge<>(failure.model(), failure.usesShortcuts());
-        Map<Boolean, List<Operation>> byEnd =
-                byPart.getOrDefault(failure.part(), List.of()).stream()
-                        .filter(failed -> failed.span().invokeIndex() <= failure.end())
-                        .collect(Collectors.partitioningBy(
-                                failed -> failed.span().returnIndex() > failure.end()));
-        List<Operation> underWay = byEnd.get(true);
+        Map<Boolean, List<Failed>> byEnd = byPart.getOrDefault(failure.part(), List.of()).stream()
+                .filter(failed -> failed.span().invokeIndex() <= failure.end())
+                .collect(Collectors.partitioningBy(
+                        failed -> failed.span().returnIndex() > failure.end()));
+        List<Failed> underWay = byEnd.get(true);
         int needed = needed(judge, conflict, underWay);
-        List<Operation> tried = new ArrayList<>(underWay.subList(Math.max(0, needed - 1), needed));
+        List<Failed> tried = new ArrayList<>(underWay.subList(Math.max(0, needed - 1), needed));
         tried.addAll(lastUnrepeated(byEnd.get(false), prefix));
         long lastEvent = needed == 0 ? failure.end() : tried.get(0).span().returnIndex();
-        for (Operation failed : tried) {
+        for (Failed failed : tried) {
             if (budget.judge(judge, with(prefix, List.of(failed))) == Judge.Answer.FITS) {
-                return new Share(lastEvent, Optional.of(failed));
+                return new Share(lastEvent, Optional.of(failed.operation));
             }
         }
         return new Share(lastEvent, Optional.empty());
@@ -84,13 +93,13 @@ final class Refusals {
      * How many of those under way have to fail, in their order, until the conflict is known to be
      * one.
      */
-    private int needed(Judge<?> judge, List<Operation> conflict, List<Operation> underWay)
+    private int needed(Judge<?> judge, List<Operation> conflict, List<Failed> underWay)
             throws ModelMismatchException {
         int tooFew = -1;
         int enough = underWay.size();
         while (tooFew + 1 < enough) {
             int next = tooFew < 0 ? 0 : (tooFew + enough) >>> 1; // mostly none is needed
-            List<Operation> open = underWay.subList(next, underWay.size());
+            List<Failed> open = underWay.subList(next, underWay.size());
             if (budget.judge(judge, with(conflict, open)) == Judge.Answer.FAILS) {
                 enough = next;
             } else {
@@ -103,12 +112,13 @@ final class Refusals {
     /**
      * The latest first. What somebody else has asked for too, as a retry does, explains too much.
      */
-    private static List<Operation> lastUnrepeated(List<Operation> failed, List<Operation> others) {
+    private static List<Failed> lastUnrepeated(List<Failed> failed, List<Operation> others) {
         Set<List<Object>> asked = new LinkedHashSet<>();
         others.forEach(other -> asked.add(List.of(other.f(), other.input())));
-        List<Operation> last = new ArrayList<>();
+        List<Failed> last = new ArrayList<>();
         for (int i = failed.size() - 1; i >= 0 && last.size() < TRIED_MAX; i--) {
-            if (asked.add(List.of(failed.get(i).f(), failed.get(i).input()))) {
+            if (asked.add(
+                    List.of(failed.get(i).operation.f(), failed.get(i).operation.input()))) {
                 last.add(failed.get(i));
             }
         }
@@ -116,9 +126,9 @@ final class Refusals {
     }
 
     /** Together with failed ones, as if nobody knew what came of these; by invocation. */
-    private static List<Operation> with(List<Operation> operations, List<Operation> failed) {
+    private static List<Operation> with(List<Operation> operations, List<Failed> failed) {
         List<Operation> all = new ArrayList<>(operations);
-        failed.forEach(one -> all.add(one.forgotten()));
+        failed.forEach(one -> all.add(one.unknown));
         all.sort(Comparator.comparingLong(operation -> operation.span().invokeIndex()));
         return all;
     }

@@ -3,7 +3,9 @@ package io.biplane.checker.model;
 import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A sequential object; implement it to check histories of an object of your own. Where a history is
@@ -26,6 +28,15 @@ public interface Model<S> {
      */
     default Object partition(Operation operation) throws ModelMismatchException {
         return Nil.NIL;
+    }
+
+    /**
+     * By part what an operation that failed would have done there, as an operation of unknown
+     * outcome. By default it has one part, as all others.
+     */
+    default Map<Object, Operation> hadItHappened(Operation failed) throws ModelMismatchException {
+        Operation unknown = failed.forgotten();
+        return Collections.singletonMap(partition(unknown), unknown);
     }
 
     /**

@@ -120,18 +120,32 @@ public final class MultiRegisterModel implements Model<Registers> {
     @Override
     public Object partition(Operation operation) throws ModelMismatchException {
         List<Step> steps = steps(operation);
-        if (steps.isEmpty()) {
-            return Nil.NIL;
-        }
-        Place place = places.get(steps.get(0).key);
-        for (Step step : steps) {
-            Place other = places.get(step.key);
-            if (other == null || !other.part.equals(place.part)) {
-                // One that failed has connected no registers.
-                throw new ModelMismatchException(name(), operation, "keys of one part");
+        return steps.isEmpty() ? Nil.NIL : places.get(steps.get(0).key).part;
+    }
+
+    /** What failed has connected no registers, so it may write to several parts. */
+    @Override
+    public Map<Object, Operation> hadItHappened(Operation failed) throws ModelMismatchException {
+        Operation unknown = failed.forgotten();
+        Map<Object, List<Object>> writes = new LinkedHashMap<>();
+        for (Step step : steps(unknown)) {
+            if (!step.isRead && places.containsKey(step.key)) {
+                writes.computeIfAbsent(places.get(step.key).part, part -> new ArrayList<>())
+                        .add(List.of("w", step.key, step.value));
             }
         }
-        return place.part;
+        Map<Object, Operation> byPart = new LinkedHashMap<>();
+        writes.forEach((part, steps) -> byPart.put(
+                part,
+                new Operation(
+                        unknown.id(),
+                        unknown.process(),
+                        "txn",
+                        steps,
+                        unknown.output(),
+                        unknown.outcome(),
+                        unknown.span())));
+        return byPart;
     }
 
     /** What an operation does; reads whose results nobody knows have {@link Nil}. */
