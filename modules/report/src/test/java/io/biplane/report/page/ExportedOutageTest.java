@@ -47,8 +47,10 @@ class ExportedOutageTest {
             throws Exception {
         Path log = folder.resolve("latency-rate=200-s.hlog");
         Path processed = folder.resolve("processed");
-        new HistogramLogProcessor(new String[] {"-i", log.toString(), "-o", processed.toString()})
-                .run();
+        Thread processor = new HistogramLogProcessor(
+                new String[] {"-i", log.toString(), "-o", processed.toString()});
+        processor.start();
+        processor.join();
 
         assertThat(longestMillis(folder.resolve("latency-rate=200-s.hgrm")))
                 .isGreaterThanOrEqualTo(1000)
