@@ -86,7 +86,7 @@ final class RunEndTest {
         try (HistogramLogReader reader = new HistogramLogReader(
                 folder.resolve("latency-read_percent=100.hlog").toFile())) {
             while (reader.nextIntervalHistogram() instanceof Histogram next) {
-                logged += next.getTotalCount();
+                logged += next.getTag() == null ? 0 : next.getTotalCount();
                 endMillis = next.getEndTimeStamp();
             }
         }
