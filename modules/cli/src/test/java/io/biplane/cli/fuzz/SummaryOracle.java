@@ -181,8 +181,14 @@ final class SummaryOracle {
         boolean isCalm = result.course().faults().stream()
                 .noneMatch(fault -> fault.fromNanos() <= operation.dueAt()
                         && operation.dueAt() < calmFrom(fault));
+        boolean isBehindAnEnd = result.course().faults().stream()
+                .filter(fault -> fault.lasting() && !fault.isMark())
+                .map(fault -> operation.dueAt() - fault.endNanos(endNanos))
+                .anyMatch(nanos -> 0 <= nanos && nanos < 1_000_000_000L);
         return isCalm
                         && next.isPresent()
+                        && !(isBehindAnEnd
+                                && next.get().fromNanos() - operation.dueAt() > 100_000_000L)
                         && next.get().fromNanos() <= operation.doneAt()
                         && next.get().fromNanos() - operation.dueAt() < 1_000_000_000L
                 ? next.get().fromNanos()
@@ -446,10 +452,12 @@ final class SummaryOracle {
     private OptionalDouble value(
             Metric metric, Optional<String> plane, String step, long from, long until) {
         if (metric instanceof Metric.OfEvents events) {
+            // The event that ends a drain is still of that drain.
+            long late = events.stateChange().equals("drain.done") ? 1 : 0;
             return OptionalDouble.of(account.changes().stream()
                     .filter(change -> change.kind().equals(events.stateChange())
-                            && from <= change.at()
-                            && change.at() < until)
+                            && from + late <= change.at()
+                            && change.at() < until + late)
                     .count());
         }
         if (metric instanceof Metric.StepDuration) {
