@@ -3,9 +3,8 @@ package io.biplane.checker.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.checker.Dice;
-import io.biplane.checker.history.EventType;
-import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Operations;
 import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Validity;
 
@@ -33,7 +32,7 @@ class LastEventTest {
                 for (Anomaly anomaly :
                         IsolationChecker.check(history, workload, asked).anomalies()) {
                     anomalies++;
-                    List<Operation> prefix = upTo(history, anomaly.lastEventIndex());
+                    List<Operation> prefix = Operations.prefix(history, anomaly.lastEventIndex());
                     Level level = Level.violatedBy(anomaly.kind());
                     Validity validity =
                             IsolationChecker.check(prefix, workload, level).validity();
@@ -53,28 +52,6 @@ class LastEventTest {
                 .map(label -> Long.parseLong(label.group(1)))
                 .allMatch(index -> anomaly.operations().stream()
                         .anyMatch(operation -> operation.span().invokeIndex() == index));
-    }
-
-    /** What has not returned by then is of unknown outcome. */
-    private static List<Operation> upTo(List<Operation> history, long last) {
-        return history.stream()
-                .filter(operation -> operation.span().invokeIndex() <= last)
-                .map(operation ->
-                        operation.span().returnIndex() <= last ? operation : pending(operation))
-                .toList();
-    }
-
-    private static Operation pending(Operation operation) {
-        Operation.Span span = operation.span();
-        long never = Operation.Span.NEVER;
-        return new Operation(
-                operation.id(),
-                operation.process(),
-                operation.f(),
-                operation.input(),
-                Nil.NIL,
-                EventType.INFO,
-                new Operation.Span(span.invokeIndex(), never, span.invokedAtNanos(), never));
     }
 
     private static String text(Anomaly anomaly, List<Operation> history) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Random small histories: the checker and the spelled-out definition agree every time. */
 class AgainstBruteForceTest {
@@ -127,19 +128,33 @@ class AgainstBruteForceTest {
         assertThat(valid).isBetween(histories / 20, histories * 19 / 20);
     }
 
-    /** The history up to the named event fails; up to the event before it fits. */
+    /**
+     * The history up to the named event fails. Without what fails at any time it does so when the
+     * conflict is complete, and fits up to the event before; only a failure is named in its place.
+     */
     private static void checkPrefix(
             List<Operation> operations, NaiveObject object, Verdict verdict, boolean isSplit) {
-        long end = verdict.anomalies().get(0).lastEventIndex();
-        // While a conflict waits for an operation to fail, another one may come about.
-        boolean isFailure = operations.stream()
-                .anyMatch(one -> !one.isPossible() && one.span().returnIndex() == end);
-        for (int less = 0; less < (isFailure ? 1 : 2); less++) {
-            List<Operation> prefix = prefix(operations, end - less);
-            boolean fits = isSplit
-                    ? everyPartIsLinearizable(prefix, object)
-                    : BruteForce.isLinearizable(prefix, object);
-            assertThat(fits).as(() -> text(operations, verdict)).isEqualTo(less == 1);
+        Anomaly anomaly = verdict.anomalies().get(0);
+        long complete = Anomaly.lastEventOf(anomaly.operations());
+        long named = anomaly.lastEventIndex();
+        List<Operation> possible =
+                operations.stream().filter(Operation::isPossible).toList();
+        assertThat(Stream.of(
+                                prefix(operations, named),
+                                prefix(possible, complete),
+                                prefix(possible, complete - 1))
+                        .map(prefix -> isSplit
+                                ? everyPartIsLinearizable(prefix, object)
+                                : BruteForce.isLinearizable(prefix, object))
+                        .toList())
+                .as(() -> text(operations, verdict))
+                .containsExactly(false, false, true);
+        if (named != complete) {
+            assertThat(operations)
+                    .as(() -> text(operations, verdict))
+                    .anyMatch(failed -> !failed.isPossible()
+                            && failed.span().invokeIndex() <= complete
+                            && failed.span().returnIndex() == named);
         }
     }
 

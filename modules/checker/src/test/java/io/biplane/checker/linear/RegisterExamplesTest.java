@@ -119,14 +119,17 @@ class RegisterExamplesTest {
                 .doesNotContain("nobody had asked");
     }
 
-    /** Forty writes that fail at the very end, one that is retried, and a plain stale read. */
+    /**
+     * Forty compare-and-sets that fail at the very end, a write that is retried, and a plain stale
+     * read.
+     */
     @Test
     void operations_that_fail_late_or_are_retried_cost_no_steps_and_take_no_blame()
             throws Exception {
         StringBuilder text = new StringBuilder();
         String line = "{\"process\":%d,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s,\"time\":0}\n";
         for (int i = 10; i < 50; i++) {
-            text.append(line.formatted(i, "invoke", "write", "[\"x\"," + i + "]"));
+            text.append(line.formatted(i, "invoke", "cas", "[\"x\",[" + i + "," + (i + 1) + "]]"));
         }
         for (String row :
                 List.of("fail write 5", "ok write 5", "ok write 6", "ok read 6", "ok read 5")) {
@@ -137,7 +140,7 @@ class RegisterExamplesTest {
             text.append(line.formatted(0, words[0], words[1], value));
         }
         for (int i = 10; i < 50; i++) {
-            text.append(line.formatted(i, "fail", "write", "[\"x\"," + i + "]"));
+            text.append(line.formatted(i, "fail", "cas", "[\"x\",[" + i + "," + (i + 1) + "]]"));
         }
         Verdict verdict = LinearizabilityChecker.check(
                 Operations.pair(new HistoryReader().readAll(new StringReader(text.toString()))),
