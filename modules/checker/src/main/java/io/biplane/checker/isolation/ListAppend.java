@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Dependencies of transactions that append to lists and read them. Source: Elle, section 4. */
@@ -314,19 +313,20 @@ final class ListAppend implements Inference {
             findings.add("lost-update", list.key, () -> "");
             return;
         }
-        Supplier<String> seen = () -> Findings.brief(update.seen()) + " from " + list.key;
+        String seen = Findings.brief(update.seen()) + " from " + list.key;
         boolean isUpdate = list.updates.stream()
                 .anyMatch(that -> that.txn() == other && that.seen().equals(update.seen()));
-        Supplier<String> words = () -> isUpdate
-                ? other.label() + " and " + update.txn().label() + " both read " + seen.get()
+        String words = isUpdate
+                ? other.label() + " and " + update.txn().label() + " both read " + seen
                         + ", both appended to it and both committed"
-                : update.txn().label() + " read " + seen.get() + " and appended to it, but "
+                : update.txn().label() + " read " + seen + " and appended to it, but "
                         + other.label() + " had appended in between";
         Optional<Txn> reader = isUpdate
                 ? Optional.empty()
                 : list.readersOfVersion(list.committedFrom(update.seen().size()))
                         .min(Txn.BY_RETURN);
-        findings.add("lost-update", list.key, words, other, update.txn(), reader.orElse(other));
+        findings.add(
+                "lost-update", list.key, () -> words, other, update.txn(), reader.orElse(other));
     }
 
     @Override
@@ -436,9 +436,14 @@ final class ListAppend implements Inference {
 
     @Override
     public Stream<Txn> readersOfOrder(Txn from, Txn to) {
-        return overwritten(from, to).stream()
-                .map(keys::get)
-                .flatMap(list -> list.readersOfVersion(list.showing(from, to, this::happened)));
+        return from.steps().stream()
+                .filter(step -> !step.isRead())
+                .map(step -> keys.get(step.key()))
+                .distinct()
+                .flatMap(list -> {
+                    int version = list.showing(from, to, this::happened);
+                    return version < 0 ? Stream.empty() : list.readersOfVersion(version);
+                });
     }
 
     @Override

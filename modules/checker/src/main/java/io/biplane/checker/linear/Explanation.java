@@ -43,14 +43,14 @@ final class Explanation {
             List<Operation> guess,
             boolean usesShortcuts) {
         /** The failure explained. */
-        Anomaly explained(ConflictShrinker.Budget budget, Refusals refusals)
+        Anomaly explained(ConflictShrinker.Budget budget, FailedOperations failedOperations)
                 throws ModelMismatchException {
-            return Explanation.of(this, budget, refusals);
+            return Explanation.of(this, budget, failedOperations);
         }
     }
 
     private static <S> Anomaly of(
-            Failure<S> failure, ConflictShrinker.Budget budget, Refusals refusals)
+            Failure<S> failure, ConflictShrinker.Budget budget, FailedOperations failedOperations)
             throws ModelMismatchException {
         List<Operation> prefix = Operations.prefix(failure.operations, failure.end);
         ConflictShrinker.Smallest conflict = ConflictShrinker.shrink(
@@ -65,7 +65,8 @@ final class Explanation {
         if (operations.size() > SPELLED_MAX) {
             text.append("  …\n");
         }
-        Refusals.Share share = refusals.shareIn(failure, prefix, conflict.forgotten());
+        FailedOperations.Share share =
+                failedOperations.shareIn(failure, prefix, conflict.forgotten());
         List<Evidence.Placed> attempt =
                 reason(failure, conflict, share.seen().isEmpty(), budget.limits(), text);
         share.seen()

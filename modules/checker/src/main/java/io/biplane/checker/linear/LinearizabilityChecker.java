@@ -192,10 +192,11 @@ public final class LinearizabilityChecker {
             if (failed > 0) {
                 facts.put("smallest_prefix", isSmallestPrefix);
                 ConflictShrinker.Budget budget = new ConflictShrinker.Budget(limits);
-                Refusals refusals = new Refusals(history, failures.get(0).model(), limits);
+                FailedOperations failedOperations =
+                        new FailedOperations(history, failures.get(0).model(), limits);
                 List<Anomaly> anomalies = new ArrayList<>();
                 for (Explanation.Failure<?> failure : failures) {
-                    anomalies.add(failure.explained(budget, refusals));
+                    anomalies.add(failure.explained(budget, failedOperations));
                 }
                 return Verdict.invalid(
                         checker,

@@ -67,18 +67,25 @@ public final class RunCheck {
                 ReplayLine.read(source).filter(ReplayLine::isInterrupted).isPresent();
         OwnClass.requireCheckers(variants);
         List<String> stopped = PastRun.isIn(source) ? PastRun.stoppedVariants(source) : List.of();
+        List<PastRun.Variant> past =
+                PastRun.isIn(source) ? PastRun.read(source).variants() : List.of();
         for (Scenario scenario : variants) {
             all.add(ofVariant(
                     source,
                     scenario,
                     isInterrupted,
-                    stopped.contains(scenario.variant().label())));
+                    stopped.contains(scenario.variant().label()),
+                    past));
         }
         return all;
     }
 
     private static Findings ofVariant(
-            Path source, Scenario scenario, boolean isInterrupted, boolean isStopped)
+            Path source,
+            Scenario scenario,
+            boolean isInterrupted,
+            boolean isStopped,
+            List<PastRun.Variant> past)
             throws IOException {
         String label = scenario.variant().label();
         Path folder = RunDirectory.filesOf(source, scenario);
@@ -100,20 +107,18 @@ public final class RunCheck {
                         witnesses(finding.witnesses(), history)));
             }
         }
-        List<String> beside = new ArrayList<>(brokenInTheRun(source, label));
+        List<String> beside = new ArrayList<>(brokenInTheRun(past, label));
         beside.removeAll(all.stream().map(Finding::check).toList());
         return new Findings(label, all, beside);
     }
 
-    private static List<String> brokenInTheRun(Path source, String label) throws IOException {
-        return !PastRun.isIn(source)
-                ? List.of()
-                : PastRun.read(source).variants().stream()
-                        .filter(variant -> variant.label().equals(label))
-                        .flatMap(variant -> variant.entries().values().stream())
-                        .filter(entry -> entry.outcome().equals("broken"))
-                        .map(PastRun.Entry::name)
-                        .toList();
+    private static List<String> brokenInTheRun(List<PastRun.Variant> past, String label) {
+        return past.stream()
+                .filter(variant -> variant.label().equals(label))
+                .flatMap(variant -> variant.entries().values().stream())
+                .filter(entry -> entry.outcome().equals("broken"))
+                .map(PastRun.Entry::name)
+                .toList();
     }
 
     private static List<String> witnesses(List<HistoryEvent> events, List<HistoryEvent> history) {

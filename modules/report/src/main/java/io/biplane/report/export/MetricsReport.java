@@ -163,7 +163,6 @@ public final class MetricsReport implements ReportWriter {
                     .add(labelled, Exported.seconds(nanos), at);
         }
 
-        /** Buckets are finer than a second. The last value, at the run's end, is the total. */
         /**
          * Where a cause is missing that happened elsewhere: nothing can be taken from no series.
          */
@@ -182,6 +181,7 @@ public final class MetricsReport implements ReportWriter {
             }
         }
 
+        /** Buckets are finer than a second. The last value, at the run's end, is the total. */
         private void causes(Series series) {
             Map<String, String> of = of(series.cluster());
             MetricFamily counter = counter("biplane_" + series.name(), series.explanation());

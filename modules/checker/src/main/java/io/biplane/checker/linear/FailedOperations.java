@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * The operations that failed. No verdict needs them, but an explanation does: one may be what
  * another has seen. Mutable: it has a budget of its own, as each of them makes a search longer.
  */
-final class Refusals {
+final class FailedOperations {
     /** Failed operations that are tried as what was seen. Our choice: each takes a search. */
     private static final int TRIED_MAX = 16;
 
@@ -41,7 +41,7 @@ final class Refusals {
         }
     }
 
-    Refusals(List<Operation> history, Model<?> model, Limits limits) {
+    FailedOperations(List<Operation> history, Model<?> model, Limits limits) {
         this.budget = new ConflictShrinker.Budget(limits);
         history.stream()
                 .filter(operation -> !operation.isPossible())
