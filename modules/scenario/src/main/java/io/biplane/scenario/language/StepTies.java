@@ -1,6 +1,6 @@
 package io.biplane.scenario.language;
 
-import io.biplane.scenario.language.bind.StepIds;
+import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;

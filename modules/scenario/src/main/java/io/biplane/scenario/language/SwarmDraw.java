@@ -3,7 +3,7 @@ package io.biplane.scenario.language;
 import static io.biplane.scenario.language.StepTies.id;
 
 import io.biplane.base.random.SimRandom;
-import io.biplane.scenario.language.bind.StepIds;
+import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BuggifyPoints;
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;

@@ -3,9 +3,10 @@
  * that is wrong with it.
  *
  * <p>Entry type: {@link io.biplane.scenario.language.ScenarioFile}. Reading order of the packages
- * below it: {@code tree} (YAML), {@code shape} (what may stand where), {@code words} (forms of
- * values), {@code keys} (every key and its documentation), {@code bind} (to the model),
- * {@code reference} (documentation and JSON Schema printed from the keys).
+ * below it: {@code syntax} (YAML), {@code schema} (what may stand where), {@code types} (forms of
+ * values), {@code grammar} (every key and its documentation), {@code draw} (what a seed decides),
+ * {@code bind} (to the model), {@code reference} (documentation and JSON Schema printed from the
+ * keys).
  *
  * <p>Invariants: a file without problems binds for every seed and every variant; the expanded copy
  * of a scenario is a scenario file that binds to the same scenario. Nothing is executed and no

@@ -2,6 +2,8 @@ package io.biplane.scenario.language.bind;
 
 import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.expect.Expectations;
+import io.biplane.scenario.language.draw.Drawing;
+import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;

@@ -6,8 +6,7 @@
  * problems in one {@link io.biplane.scenario.language.schema.ReadContext}:
  *
  * <ol>
- *   <li>{@code StepIds}: every step gets its id; {@code Drawing}: random values become plain ones,
- *       {@code every} becomes single steps. The result is a scenario file again, the expanded one.
+ *   <li>package {@code draw} makes the tree definite;
  *   <li>the shapes read the tree;
  *   <li>binders turn fields into records and check that names refer to something;
  *   <li>{@code TimelineCheck} looks for what cannot happen: a drain of a node that is down, an end

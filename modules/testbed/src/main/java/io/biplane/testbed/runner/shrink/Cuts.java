@@ -1,7 +1,7 @@
 package io.biplane.testbed.runner.shrink;
 
 import io.biplane.base.random.DrawOverride;
-import io.biplane.scenario.language.bind.StepIds;
+import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;

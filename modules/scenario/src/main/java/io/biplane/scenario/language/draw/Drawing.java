@@ -1,4 +1,4 @@
-package io.biplane.scenario.language.bind;
+package io.biplane.scenario.language.draw;
 
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * <p>Each value has a random stream of its own, named by its path (steps by id), so that a new
  * random value in one place does not change what is drawn in another.
  */
-final class Drawing {
+public final class Drawing {
     /**
      * More firings of one step than this are a mistake. Our choice: one a second for over an hour.
      */
@@ -46,7 +46,7 @@ final class Drawing {
     }
 
     /** The tree without anything random in it. */
-    static Tree draw(Tree tree, ReadContext context) {
+    public static Tree draw(Tree tree, ReadContext context) {
         Fork fork = Forks.of(tree, context).orElse(new Fork(Long.MAX_VALUE, context.seed()));
         Drawing drawing = new Drawing(context, fork);
         return context.drawnBy(fork.seed(), () -> drawing.draw(tree));

@@ -1,4 +1,4 @@
-package io.biplane.scenario.language.bind;
+package io.biplane.scenario.language.draw;
 
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.syntax.Tree;
