@@ -41,4 +41,27 @@ final class IdleFaultsTest {
                 .hasSize(notes)
                 .allMatch(note -> note.contains("is live when the run begins"));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'at: 1s, partition_ring: all_nodes' | a ring takes 4 nodes, and this one has 3",
+                "'at: 1s, partition_ring: [n1, n2, n3, n4]' | ''",
+                "'at: 1s, pause: n4, for: 5s' | on which a node starts only later",
+                "'at: 1s, slow_disk: { node: n4, sync: 1s }, for: 1s' | starts only later",
+                "'at: 1s, slow_disk: { node: n4, sync: 1s }, for: 5s' | ''",
+                "'after: move, pause: n4' | ''",
+                "'at: 1s, pause: n3, for: 1s' | ''",
+                "'at: 9s, pause: n3' | does nothing to n3: its node has moved by step 'move'; name n4"
+            })
+    void a_machine_has_its_node_for_a_time(String step, String expected) throws Exception {
+        String text = "scenario: s\nclusters: { e: { nodes: 3, spare_nodes: 2 } }\n"
+                + "timeline: [{ at: 3s, id: move, move_node: { node: n3, to: n4 } }, { " + step
+                + " }]";
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(expected.isEmpty() ? 0 : 1)
+                .allMatch(note -> note.contains(expected));
+    }
 }

@@ -47,6 +47,11 @@ final class StepTimes {
         this.steps.forEach(this::time);
     }
 
+    /** Whether there are quiet windows, which put faults off. */
+    boolean hasQuiet() {
+        return hasQuiet;
+    }
+
     /** Reports a window that is empty for every step it is about. */
     void checkRoom(Scope.Window window, SourcePosition position, ReadContext context) {
         if (window instanceof Scope.During during) {

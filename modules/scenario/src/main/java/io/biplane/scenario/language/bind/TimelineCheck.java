@@ -11,7 +11,6 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
@@ -20,7 +19,6 @@ import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -81,9 +79,9 @@ final class TimelineCheck {
      * @param beside other steps of the run, which may bring binaries
      */
     void checkWhole(Clusters clusters, List<TimelineStep> beside) {
+        IdleMachines idle = new IdleMachines(steps, beside, times, clusters, context);
         for (TimelineStep step : steps) {
-            checkRing(step, clusters);
-            checkSpares(step, clusters);
+            idle.check(step);
             checkLive(step, clusters);
             checkActor(step, clusters);
         }
@@ -242,55 +240,6 @@ final class TimelineCheck {
         }
     }
 
-    private void checkRing(TimelineStep step, Clusters clusters) {
-        if (!(step.verb() instanceof NetworkFault.PartitionRing ring)) {
-            return;
-        }
-        long most = Math.min(
-                clusters.machines().size(),
-                ring.nodes().stream()
-                        .mapToLong(target -> nodesAtMost(target, clusters))
-                        .sum());
-        if (most < NetworkFault.PartitionRing.NODES_MIN) {
-            note(
-                    step.position(),
-                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
-                            + " nodes, and this one has " + most + " at most: each is a neighbour",
-                    "take more nodes, or cut single links with 'partition'");
-        }
-    }
-
-    private static long nodesAtMost(Target target, Clusters clusters) {
-        if (target instanceof Target.OfPlace place) {
-            return clusters.machines().stream()
-                    .filter(machine -> machine.isIn(place))
-                    .count();
-        }
-        return target instanceof Target.Group group && group.kind() != Target.GroupKind.ANY_NODE
-                ? clusters.machines().size()
-                : 1;
-    }
-
-    /** The side of a fault of links may well name a machine that stays idle. */
-    private void checkSpares(TimelineStep step, Clusters clusters) {
-        if (!step.verb().facts().fault()
-                || step.verb().sides().size() != 1
-                || step.verb().effect() == Effect.BOOTS) {
-            return;
-        }
-        for (Target target : step.verb().sides().get(0)) {
-            String name = target.toString();
-            if (clusters.spareMachines().contains(name)
-                    && steps.stream().noneMatch(other -> mayStart(other.verb(), name))) {
-                note(
-                        target.position(),
-                        "'" + step.verb().name() + "' does nothing to " + name
-                                + ": it is a spare machine, and no step starts a node on it",
-                        "write a step 'add_node: " + name + "'");
-            }
-        }
-    }
-
     /** It reads like "when it is back", and fires before the node has gone. */
     private void checkLive(TimelineStep step, Clusters clusters) {
         if (step.trigger() instanceof StepTrigger.When when
@@ -305,15 +254,6 @@ final class TimelineCheck {
                             + " is live when the run begins, so the step does not wait for that",
                     "to wait until a node is back, write 'after:' and the id of the step that starts it");
         }
-    }
-
-    private static boolean mayStart(Verb verb, String machine) {
-        if (verb instanceof ProcessVerb.MoveNode move) {
-            return move.to().toString().equals(machine);
-        }
-        return (verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
-                && verb.sides().get(0).stream()
-                        .anyMatch(target -> target.toString().equals(machine));
     }
 
     /** A statement may make a virtual cluster that the file does not have. */

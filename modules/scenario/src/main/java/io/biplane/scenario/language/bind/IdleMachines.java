@@ -1,0 +1,133 @@
+package io.biplane.scenario.language.bind;
+
+import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.Target;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes note of faults that count on a machine which has no node then: a spare one, or one whose
+ * node has moved. No mistakes: another seed or variant of the file may have the nodes.
+ *
+ * @param beside other steps of the run, whose times are not known
+ */
+record IdleMachines(
+        List<TimelineStep> steps,
+        List<TimelineStep> beside,
+        StepTimes times,
+        Clusters clusters,
+        ReadContext context) {
+    void check(TimelineStep step) {
+        checkRing(step);
+        // The side of a fault of links may well name a machine that stays idle.
+        if (step.verb().facts().fault()
+                && step.verb().sides().size() == 1
+                && step.verb().effect() != Effect.BOOTS) {
+            step.verb().sides().get(0).forEach(target -> checkTarget(step, target));
+        }
+    }
+
+    private void checkRing(TimelineStep step) {
+        if (!(step.verb() instanceof NetworkFault.PartitionRing ring)) {
+            return;
+        }
+        List<String> named = ring.nodes().stream().map(Target::toString).toList();
+        long idle = clusters.spareMachines().stream()
+                .filter(spare -> !named.contains(spare) && isIdle(spare, latest(step, false)))
+                .count();
+        long most = Math.min(
+                clusters.machines().size() - idle,
+                ring.nodes().stream().mapToLong(target -> nodesAtMost(target)).sum());
+        if (most < NetworkFault.PartitionRing.NODES_MIN) {
+            note(
+                    step.position(),
+                    "a ring takes " + NetworkFault.PartitionRing.NODES_MIN
+                            + " nodes, and this one has " + most + " at most: each is a neighbour",
+                    "take more nodes, or cut single links with 'partition'");
+        }
+    }
+
+    private long nodesAtMost(Target target) {
+        if (target instanceof Target.OfPlace place) {
+            return clusters.machines().stream()
+                    .filter(machine -> machine.isIn(place))
+                    .count();
+        }
+        return target instanceof Target.Group group && group.kind() != Target.GroupKind.ANY_NODE
+                ? clusters.machines().size()
+                : 1;
+    }
+
+    private void checkTarget(TimelineStep step, Target target) {
+        String name = target.toString();
+        String nothing = "'" + step.verb().name() + "' does nothing to " + name + ": ";
+        if (!clusters.spareMachines().contains(name)) {
+            moveBefore(step, name)
+                    .ifPresent(move -> note(
+                            target.position(),
+                            nothing + "its node has moved by step '" + move.id() + "'",
+                            "name " + ((ProcessVerb.MoveNode) move.verb()).to()));
+        } else if (isIdle(name, Long.MAX_VALUE)) {
+            note(
+                    target.position(),
+                    nothing + "it is a spare machine, and no step starts a node on it",
+                    "write a step 'add_node: " + name + "'");
+        } else if (isIdle(name, latest(step, step.verb().outlivesProcess()))) {
+            note(
+                    target.position(),
+                    nothing + "it is a spare machine, on which a node starts only later",
+                    "write 'after:' and the id of the step that starts it");
+        }
+    }
+
+    /** The step that has taken a machine's node away for good when another one fires. */
+    private Optional<TimelineStep> moveBefore(TimelineStep step, String machine) {
+        return steps.stream()
+                .filter(other -> other.verb() instanceof ProcessVerb.MoveNode move
+                        && move.node().toString().equals(machine)
+                        && other.trigger() instanceof StepTrigger.At at
+                        && at.atNanos() < times.firesAt(step))
+                .filter(move -> isIdle(machine, Long.MAX_VALUE))
+                .findFirst();
+    }
+
+    /** When a step fires, or ends, at the latest; {@link Long#MAX_VALUE} if that is not known. */
+    private long latest(TimelineStep step, boolean isEndMeant) {
+        if (!(step.trigger() instanceof StepTrigger.At at)
+                || step.isDrawn()
+                || times.hasQuiet()
+                || isEndMeant && step.forNanos().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        return at.atNanos() + (isEndMeant ? step.forNanos().getAsLong() : 0);
+    }
+
+    /** Whether no step can have started a node on a machine by an instant. */
+    private boolean isIdle(String machine, long byNanos) {
+        return beside.stream().noneMatch(other -> mayStart(other.verb(), machine))
+                && steps.stream()
+                        .filter(other -> mayStart(other.verb(), machine))
+                        .allMatch(other -> times.firesAt(other) > byNanos);
+    }
+
+    private static boolean mayStart(Verb verb, String machine) {
+        if (verb instanceof ProcessVerb.MoveNode move) {
+            return move.to().toString().equals(machine);
+        }
+        return (verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
+                && verb.sides().get(0).stream()
+                        .anyMatch(target -> target.toString().equals(machine));
+    }
+
+    private void note(SourcePosition position, String message, String remedy) {
+        context.note(position, message + "; " + remedy);
+    }
+}
