@@ -11,6 +11,8 @@ import java.util.Optional;
  */
 public final class DamagedStoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final String OF_DISK = "the disk's ";
+    private static final String DAMAGED = " are damaged: ";
 
     private final String finding;
 
@@ -19,7 +21,7 @@ public final class DamagedStoreException extends RuntimeException {
      * @param finding what was found where
      */
     public DamagedStoreException(String store, String finding) {
-        super("the disk's " + store + " are damaged: " + finding
+        super(OF_DISK + store + DAMAGED + finding
                 + "; a node must not go on with them: give it an empty disk and let the others "
                 + "bring it what it had");
         this.finding = store + ": " + finding;
@@ -28,6 +30,14 @@ public final class DamagedStoreException extends RuntimeException {
     /** What was found where, without the remedy of a node. */
     public String finding() {
         return finding;
+    }
+
+    /** The store that the message of such an exception names; empty for any other text. */
+    public static Optional<String> storeIn(String message) {
+        int end = message.indexOf(DAMAGED);
+        return message.startsWith(OF_DISK) && end >= OF_DISK.length()
+                ? Optional.of(message.substring(OF_DISK.length(), end))
+                : Optional.empty();
     }
 
     /** The damage a failure comes from, however often it was wrapped; empty when from none. */

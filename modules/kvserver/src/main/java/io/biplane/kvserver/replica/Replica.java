@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.StashBuffer;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Disk.SyncOutcome;
@@ -144,14 +145,33 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     private record ReadFromDisk(long ticket) implements Command {}
 
     /** Room for what arrives while the log is read back; the store sends nothing else meanwhile. */
+    /** A property of Raft is broken. Raft knows no ranges: the r2 of its words is a replica. */
+    public static final class GroupViolation extends InvariantViolation {
+        private static final long serialVersionUID = 1L;
+
+        private final transient RangeId range;
+
+        private GroupViolation(RangeId range, RaftInvariantViolation broken) {
+            super(broken.getMessage(), broken);
+            this.range = range;
+        }
+
+        /** Whose group it is. */
+        public RangeId range() {
+            return range;
+        }
+    }
+
     private static final int STASH_CAPACITY = 100_000;
 
+    private final RangeId range;
     private final ActiveReplica replica;
     /** Whether a {@link Flush} is in the mailbox; what comes before it goes out with it. */
     private boolean flushPending;
 
-    private Replica(ActorContext<Command> context, ActiveReplica replica) {
+    private Replica(ActorContext<Command> context, RangeId range, ActiveReplica replica) {
         super(context);
+        this.range = range;
         this.replica = replica;
     }
 
@@ -193,9 +213,11 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 .onMessage(FromLog.class, message -> {
                     LogContents contents = ((LogActor.Recovered) message.reply()).contents();
                     List<ActiveReplica> active = new ArrayList<>(1);
-                    watched(() -> active.add(
-                            ActiveReplica.start(replicaContext, id, contents, log, later)));
-                    Replica running = new Replica(context, active.get(0));
+                    watched(
+                            replicaContext.range(),
+                            () -> active.add(
+                                    ActiveReplica.start(replicaContext, id, contents, log, later)));
+                    Replica running = new Replica(context, replicaContext.range(), active.get(0));
                     if (campaigns) {
                         running.replica.campaign();
                     }
@@ -257,7 +279,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     }
 
     private Behavior<Command> after(Runnable work) {
-        watched(() -> {
+        watched(range, () -> {
             work.run();
             replica.endTurn();
         });
@@ -281,11 +303,11 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
      * The Raft module has its own type of violation, which the kernel does not know as one that
      * ends the run.
      */
-    private static void watched(Runnable work) {
+    private static void watched(RangeId range, Runnable work) {
         try {
             work.run();
         } catch (RaftInvariantViolation broken) {
-            throw new InvariantViolation(broken.getMessage(), broken);
+            throw new GroupViolation(range, broken);
         }
     }
 
@@ -294,12 +316,12 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     }
 
     private Behavior<Command> onExecute(Execute execute) {
-        watched(() -> replica.execute(execute));
+        watched(range, () -> replica.execute(execute));
         return flushLater();
     }
 
     private Behavior<Command> onAppend(Append append) {
-        watched(() -> replica.append(append.command()));
+        watched(range, () -> replica.append(append.command()));
         return flushLater();
     }
 

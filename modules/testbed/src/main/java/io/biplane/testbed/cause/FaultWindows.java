@@ -108,6 +108,34 @@ record FaultWindows(List<FaultWindow> steps) {
         return gravest(naming(host, subject), from, until).map(FaultWindows::cause);
     }
 
+    /**
+     * Damage to a disk, or connections that are forgotten, take a moment and are felt later: the
+     * last fault of that part of a machine, if it was such a one.
+     */
+    Optional<Cause> lingering(String host, Subject subject, long at) {
+        return naming(host, subject)
+                .filter(step -> step.fromNanos() <= at)
+                .max(Comparator.comparingLong(FaultWindow::fromNanos))
+                .filter(step -> !step.lasting())
+                .map(FaultWindows::cause);
+    }
+
+    /**
+     * The last step that has harmed what a machine's disk holds; one that names the store in which
+     * damage was found comes first.
+     */
+    Optional<Cause> damage(String host, String store, long at) {
+        return naming(host)
+                .filter(step -> step.action().isDamage() && step.fromNanos() <= at)
+                .max(Comparator.comparing((FaultWindow step) -> store.startsWith(lastWord(step)))
+                        .thenComparingLong(FaultWindow::fromNanos))
+                .map(FaultWindows::cause);
+    }
+
+    private static String lastWord(FaultWindow step) {
+        return step.label().substring(step.label().lastIndexOf(' ') + 1);
+    }
+
     Stream<FaultWindow> naming(String host, Subject subject) {
         return naming(host).filter(step -> step.action().subject() == subject);
     }
@@ -117,6 +145,7 @@ record FaultWindows(List<FaultWindow> steps) {
         return among.filter(step -> isInForce(step, from, until))
                 .max(Comparator.comparingLong(
                                 (FaultWindow step) -> step.action().delayNanos())
+                        .thenComparingLong(step -> step.clockOffsetNanos(until))
                         .thenComparingLong(FaultWindow::fromNanos));
     }
 

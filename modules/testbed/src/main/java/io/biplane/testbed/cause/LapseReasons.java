@@ -35,6 +35,9 @@ final class LapseReasons {
      */
     private static final long JUMP_NANOS = 100_000_000L;
 
+    /** A clock that is off by less ends no lease, unless others refuse it. Our choice. */
+    private static final long SLIGHT_OFFSET_NANOS = 100_000_000L;
+
     private final Troubles troubles;
     private final List<LeaseGap> gaps;
 
@@ -65,7 +68,9 @@ final class LapseReasons {
                 .isPresent();
         boolean isGrave = hindered.filter(found -> isGrave(found, at)).isPresent();
         Optional<Cause> jump = wrongClock(
-                        gap, troubles.ofSteps(step -> step.action().aheadNanos() >= RENEWAL_NANOS))
+                        gap,
+                        troubles.ofSteps(
+                                step -> step.action().clock().jumpNanos() >= RENEWAL_NANOS))
                 .filter(why -> at - why.atNanos() < JUMP_NANOS);
         if (jump.isPresent() && !isGrave && !isCut && !isAlone) {
             return troubles.withStep(because(what, jump.get()), holder);
@@ -83,7 +88,7 @@ final class LapseReasons {
         if (isAlone || stopsHeartbeats(gap, out)) {
             return unheard(gap, what, others);
         }
-        Optional<Cause> clock = wrongClock(gap, troubles);
+        Optional<Cause> clock = wrongClock(gap, withoutSlightClocks(gap));
         if (clock.isEmpty() && renewedLate(gap, 2).isPresent()) {
             return List.of(because(what, late.orElseThrow()));
         }
@@ -293,6 +298,13 @@ final class LapseReasons {
                 others.get(0).fromNanos(),
                 (gap.kind().equals("epoch") ? "its heartbeats" : "its renewals")
                         + " found no quorum while " + who + (areDown ? down : " did not answer"));
+    }
+
+    private Troubles withoutSlightClocks(LeaseGap gap) {
+        long at = gap.fromNanos();
+        return troubles.facts().hasClockRefusal(gap.holder(), at - BEFORE_EXPIRY_NANOS, at)
+                ? troubles
+                : troubles.ofSteps(step -> step.clockOffsetNanos(at) >= SLIGHT_OFFSET_NANOS);
     }
 
     /** Leases end by the clock: one that is wrong ends them too early. */

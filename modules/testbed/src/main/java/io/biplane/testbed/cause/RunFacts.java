@@ -1,6 +1,7 @@
 package io.biplane.testbed.cause;
 
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kernel.sim.BuggifyFiring;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.change.KvChange;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
 public final class RunFacts {
     private static final String STOPPED = "ran no SQL server of ";
 
+    /** A process that ends sooner behind its start has not been up. Our choice. */
+    private static final long UP_NANOS_MIN = 10_000_000L;
+
     private final List<Trouble> past = new ArrayList<>();
     /** By machine; asked at each stage of each path that is read. */
     private final Map<String, TreeSet<Long>> processEnds = new TreeMap<>();
@@ -56,9 +60,9 @@ public final class RunFacts {
     private final Map<String, String> addresses;
     private final List<Marked> marks = new ArrayList<>();
     /** Why a node ends itself, by machine, until it has. */
-    private final Map<String, Kind> endings = new TreeMap<>();
+    private final Map<String, Ending> endings = new TreeMap<>();
     /** The same of those that have, by machine and instant. */
-    private final Map<String, Kind> ended = new TreeMap<>();
+    private final Map<String, Ending> ended = new TreeMap<>();
 
     /**
      * Nothing was told yet.
@@ -72,6 +76,9 @@ public final class RunFacts {
 
     /** What the load balancer of a cluster thinks of a node from then on. */
     private record Marked(long atNanos, String virtualCluster, String node, boolean isUp) {}
+
+    /** @param damaged the store in which damage was found, if that is why */
+    private record Ending(Kind kind, Optional<String> damaged) {}
 
     private record Told(long atNanos, String host, KvServerChange change) {}
 
@@ -114,9 +121,9 @@ public final class RunFacts {
                 refusals.computeIfAbsent(end, first -> new TreeSet<>()).add(atNanos);
             }
         } else if (change instanceof NodeChange.EndedOverClock) {
-            endings.put(host, Kind.CLOCK);
-        } else if (change instanceof NodeChange.EndedOverDisk) {
-            endings.put(host, Kind.DISK);
+            endings.put(host, new Ending(Kind.CLOCK, Optional.empty()));
+        } else if (change instanceof NodeChange.EndedOverDisk over) {
+            endings.put(host, new Ending(Kind.DISK, DamagedStoreException.storeIn(over.reason())));
         }
     }
 
@@ -141,13 +148,13 @@ public final class RunFacts {
             case "host.kill" -> down(atNanos, host, "was killed");
             case "host.power_off" -> down(atNanos, host, "lost its power");
             case "host.exit" -> {
-                Optional<Kind> over = Optional.ofNullable(endings.remove(host));
-                over.ifPresent(kind -> ended.put(host + " " + atNanos, kind));
+                Optional<Ending> over = Optional.ofNullable(endings.remove(host));
+                over.ifPresent(why -> ended.put(host + " " + atNanos, why));
                 down(
                         atNanos,
                         host,
                         "ended its process"
-                                + over.map(kind -> kind == Kind.CLOCK
+                                + over.map(why -> why.kind() == Kind.CLOCK
                                                 ? " over its clock"
                                                 : " over its disk")
                                         .orElse(""));
@@ -193,6 +200,10 @@ public final class RunFacts {
     private void down(long atNanos, String host, String text) {
         startEnds(atNanos, host);
         if (!open.containsKey(host + " process")) {
+            Optional.ofNullable(starts.get(host))
+                    .ifPresent(own -> own.computeIfPresent(
+                            own.lastKey(),
+                            (launched, up) -> atNanos - up < UP_NANOS_MIN ? atNanos : up));
             end(atNanos, host + " ");
         }
         begin(atNanos, host, "process", Kind.PROCESS_DOWN, text);
@@ -244,7 +255,12 @@ public final class RunFacts {
 
     /** Over what a machine's process ended itself at an instant, if it did: its clock or disk. */
     Optional<Kind> endedOver(String host, long atNanos) {
-        return Optional.ofNullable(ended.get(host + " " + atNanos));
+        return Optional.ofNullable(ended.get(host + " " + atNanos)).map(Ending::kind);
+    }
+
+    /** The store over whose damage a machine's process ended itself at an instant, if it did. */
+    Optional<String> damageFound(String host, long atNanos) {
+        return Optional.ofNullable(ended.get(host + " " + atNanos)).flatMap(Ending::damaged);
     }
 
     /**

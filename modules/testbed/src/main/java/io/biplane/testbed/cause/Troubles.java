@@ -393,13 +393,18 @@ public record Troubles(
                 ? facts.endedOver(host, at).orElse(Kind.PROCESS_DOWN)
                 : cause.kind();
         List<Cause> chain = new ArrayList<>(List.of(cause));
-        subjects(kind).stream()
-                .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
-                                ? timeline().statement(at, server)
-                                : timeline().last(host, at, at, subject))
-                        .stream())
-                .findFirst()
-                .or(() -> lingering(kind, host, at))
+        facts.damageFound(host, at)
+                .filter(store -> kind == Kind.DISK)
+                .flatMap(store -> timeline().damage(host, store, at))
+                .or(() -> subjects(kind).stream()
+                        .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
+                                        ? timeline().statement(at, server)
+                                        : timeline().last(host, at, at, subject))
+                                .stream())
+                        .findFirst())
+                .or(() -> kind == Kind.DISK || kind == Kind.NETWORK
+                        ? timeline().lingering(host, subjects(kind).get(0), at)
+                        : Optional.empty())
                 .ifPresent(chain::add);
         return chain;
     }
@@ -422,21 +427,6 @@ public record Troubles(
         return chain.size() > 1
                 ? chain
                 : withStep(cause, lost.from().equals(host) ? lost.to() : lost.from());
-    }
-
-    /**
-     * Damage to a disk, or connections that are forgotten, take a moment and are felt later: the
-     * last fault of that part of a machine, if it was such a one.
-     */
-    private Optional<Cause> lingering(Kind kind, String host, long at) {
-        Subject subject = subjects(kind).get(0);
-        return timeline()
-                .naming(host)
-                .filter(step -> kind == Kind.DISK || kind == Kind.NETWORK)
-                .filter(step -> step.action().subject() == subject && step.fromNanos() <= at)
-                .max(Comparator.comparingLong(FaultWindow::fromNanos))
-                .filter(step -> !step.lasting())
-                .map(FaultWindows::cause);
     }
 
     /** What a step acts on that brings such a cause about, the likeliest first. */

@@ -52,7 +52,7 @@ public record FaultWindow(
      * @param subject what it is done to, as far as causes depend on that
      * @param delayNanos about how long it holds up one request that it meets: 0 for not by itself,
      *     {@link #STOPS} for as long as it lasts
-     * @param aheadNanos how far it sets a clock ahead at once; 0 if it does not
+     * @param clock how it sets a clock wrong
      */
     public record Action(
             String verb,
@@ -60,19 +60,30 @@ public record FaultWindow(
             boolean heals,
             Subject subject,
             long delayNanos,
-            long aheadNanos) {
+            ClockError clock) {
         /** Lets nothing pass. */
         public static final long STOPS = Long.MAX_VALUE;
 
         /** One that lets nothing pass. */
         public Action(String verb, boolean isFault, boolean heals, Subject subject) {
-            this(verb, isFault, heals, subject, STOPS, 0);
+            this(verb, isFault, heals, subject, STOPS, ClockError.NONE);
         }
 
         /** Whether it harms what a disk holds, and not its speed: that outlasts it. */
         public boolean isDamage() {
             return subject == Subject.DISK && delayNanos == 0;
         }
+    }
+
+    /**
+     * What is done to a clock.
+     *
+     * @param jumpNanos how far it moves at once; negative: back
+     * @param driftPpm how much faster it runs; negative: slower
+     */
+    public record ClockError(long jumpNanos, double driftPpm) {
+        /** Nothing. */
+        public static final ClockError NONE = new ClockError(0, 0);
     }
 
     /** What is acted on. */
@@ -142,5 +153,12 @@ public record FaultWindow(
      */
     public boolean takesTime() {
         return lasting || untilNanos.orElse(fromNanos) - fromNanos > MOMENT_NANOS_MAX;
+    }
+
+    /** How far it has set a clock wrong by an instant, or by its end, in either direction. */
+    public long clockOffsetNanos(long byNanos) {
+        ClockError error = action.clock();
+        long lasted = Math.max(0, endNanos(byNanos) - fromNanos);
+        return Math.abs(error.jumpNanos() + (long) (error.driftPpm() / 1e6 * lasted));
     }
 }

@@ -28,6 +28,7 @@ import io.biplane.testbed.cluster.NodeConfig;
 import io.biplane.testbed.cluster.RangePin;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 import io.biplane.testbed.result.FaultWindow.Action;
+import io.biplane.testbed.result.FaultWindow.ClockError;
 import io.biplane.testbed.result.FaultWindow.Subject;
 import io.biplane.testbed.runner.own.OwnClass;
 import io.biplane.testbed.workload.AppendWorkload;
@@ -99,7 +100,16 @@ public final class Translation {
                 facts.heals(),
                 subject(verb),
                 delayNanos(verb),
-                verb instanceof MachineFault.ClockJump jump ? Math.max(0, jump.byNanos()) : 0);
+                clockError(verb));
+    }
+
+    private static ClockError clockError(Verb verb) {
+        if (verb instanceof MachineFault.ClockJump jump) {
+            return new ClockError(jump.byNanos(), 0);
+        }
+        return verb instanceof MachineFault.ClockSkew skew
+                ? new ClockError(0, skew.driftPpm())
+                : ClockError.NONE;
     }
 
     /** Good enough to tell a grave fault from a slight one, and no more. */

@@ -206,7 +206,8 @@ final class VariantRun implements AutoCloseable {
         } catch (SetUpFailed failure) {
             return notSetUp(EarlyEnds.check(scenario, failure));
         } catch (RuntimeException | Error failure) {
-            return notSetUp(EarlyEnds.check(scenario, stop.hold(failure), world.clusters()));
+            return notSetUp(
+                    EarlyEnds.check(scenario, stop.hold(failure), world.clusters(), id -> id));
         }
         return runFromZero(driver);
     }
@@ -262,8 +263,8 @@ final class VariantRun implements AutoCloseable {
         VariantOutcome.Seen seen =
                 new VariantOutcome.Seen(world, targets::nameOf, ticks, lanes, kept, explainer);
         return stop.crash()
-                .map(crash ->
-                        outcome.stopped(seen, EarlyEnds.check(scenario, crash, world.clusters())))
+                .map(crash -> outcome.stopped(
+                        seen, EarlyEnds.check(scenario, crash, world.clusters(), targets::nameOf)))
                 .orElseGet(() -> outcome.result(seen, interrupted));
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.expect;
 
+import io.biplane.kvserver.replica.Replica;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.client.SetUpFailed;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /** What ends a run before its time, as a broken check that no file has to ask for. */
 public final class EarlyEnds {
@@ -32,15 +34,30 @@ public final class EarlyEnds {
                 position(scenario));
     }
 
-    /** An invariant, or code that threw. */
-    public static CheckResult check(Scenario scenario, RunCrashed crash, SimClusters clusters) {
+    /**
+     * An invariant, or code that threw.
+     *
+     * @param rangeNames what people call a range, by its id
+     */
+    public static CheckResult check(
+            Scenario scenario,
+            RunCrashed crash,
+            SimClusters clusters,
+            UnaryOperator<String> rangeNames) {
         String signature = crash.kind() == CheckResult.Kind.INVARIANT
                 ? crash.getMessage()
                 : FailureClass.ofException(crash.origin()).name();
         // Invariants and workloads say who they are.
         String who = crash.kind() == CheckResult.Kind.CRASH ? signature + ": " : "";
-        String where = (crash.host().isEmpty() ? "" : "on " + crash.host() + ", ") + "event "
-                + crash.eventNumber() + (crash.atNanos().isEmpty() ? " of the set-up" : "");
+        String group = crash.origin() instanceof Replica.GroupViolation broken
+                ? "in the Raft group of "
+                        + rangeNames.apply(
+                                SimClusters.beside(crash.host(), broken.range().toString()))
+                        + ", "
+                : "";
+        String where =
+                group + (crash.host().isEmpty() ? "" : "on " + crash.host() + ", ") + "event "
+                        + crash.eventNumber() + (crash.atNanos().isEmpty() ? " of the set-up" : "");
         return new CheckResult(
                 crash.kind().name().toLowerCase(Locale.ROOT),
                 crash.kind(),
