@@ -84,8 +84,8 @@ public class StoppedRunTest {
         String told = told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1");
 
         assertThat(told)
-                .containsPattern("invariant +DurableStaysDurable: .* \\(on n3, event \\d+;"
-                        + " n3 had lost synced writes, which Raft need not survive\\),"
+                .containsPattern("invariant +DurableStaysDurable: .* \\(in the Raft group of"
+                        + " \\w+\\.\\S+, on n3, event \\d+; n3 had lost synced writes, which Raft need not survive\\),"
                         + " first at 1\\.\\d+s")
                 .contains("FAILED", "what it expects is not judged", "  explain biplane explain ")
                 .doesNotContain("simulator failed", "raft_safety", "kv.p99", "virtual time");
@@ -329,6 +329,13 @@ public class StoppedRunTest {
         assertThat(told(real, 130, "report", run)).contains("the trace equals the recorded one");
         assertThat(told(real, 0, "replay", run, "-q")).contains("recorded run was interrupted");
         assertThat(told(real, 0, "diff", run, run)).contains("all events are the same");
+        assertThat(told(real, 0, "diff", run, file, "--seed=1"))
+                .contains(
+                        "at 800ms of variant 2, and is now made to its end",
+                        "all events are the same");
+        assertThat(Path.of(run, "results.json"))
+                .content()
+                .contains("it is due at 1.1s, and the run ended at 800ms");
     }
 
     /** From the set-up to the recovery behind the horizon. */

@@ -107,6 +107,40 @@ class SwarmMishapsTest {
                 .contains("does not judge what stands under 'as_written' in " + written + ";");
         assertThat(told(0, file("plain.yaml", TINY), "--seeds=1", "--repeat=0"))
                 .doesNotContain("as_written");
+
+        for (String command : List.of("run", "replay")) {
+            Session one = session(new Session(), seed -> {});
+            assertThat(one.run(command, written, "--swarm")).isZero();
+            assertThat(one.err()).contains("does not judge what stands under 'as_written'");
+        }
+    }
+
+    @Test
+    void a_flag_that_fits_only_some_files_names_the_others() throws IOException {
+        String other = file("other.yaml", TINY.replace("id: still", "id: quiet"));
+
+        assertThat(told(4, file("a.yaml", TINY), other, "--set=timeline.still.for=9ms"))
+                .contains("for " + other + ": ")
+                .doesNotContain("a.yaml");
+    }
+
+    @Test
+    void the_pages_of_files_of_one_name_agree_with_their_swarm() throws IOException {
+        String text = TINY.replace("overall:", "sometimes: [node_joined], after still:")
+                .replace("at: 300ms,", "every: 100ms..300ms, between: [100ms, 800ms],");
+        String one = file("x/f.yaml", text);
+        String other = file("y/f.yaml", text);
+
+        told(3, one, other, "--seeds=1..4", "--gate", "--repeat=0");
+
+        assertThat(current().resolve("summary.html"))
+                .content()
+                .contains(one + ": node_joined", other + ": node_joined");
+        assertThat(current().resolve("1-f/summary.html"))
+                .content()
+                .contains("a swarm</a> whose verdict is <b>INCONCLUSIVE</b>")
+                .containsOnlyOnce("after still")
+                .doesNotContain("(still#");
     }
 
     @Test

@@ -74,7 +74,7 @@ final class LintCommand implements Callable<Integer> {
                 Problems.printNotes(notes(sound), environment);
                 show(sound);
             } catch (InvalidScenario invalid) {
-                problems.add(invalid.problems());
+                problems.add(invalid.problems(), file, files.size() == 1);
             }
         }
         return (problems.print() ? ExitCode.BAD_SCENARIO : ExitCode.OK).number();

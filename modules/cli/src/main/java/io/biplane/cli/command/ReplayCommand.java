@@ -36,6 +36,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -148,8 +149,15 @@ final class ReplayCommand implements Callable<Integer> {
         // Before the replay becomes the store's latest.
         Checkpoints recorded = checkpoints();
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags, true);
+        past.line()
+                .interruption()
+                .ifPresent(words ->
+                        environment.tell("the recorded run " + words + "; --until stops sooner"));
         try {
             RunResult result = runner.run(past);
+            if (past.line().isInterrupted()) {
+                return compare(recorded, runner.checkpoints(), result);
+            }
             return compare(
                     past.line(),
                     result,
@@ -164,6 +172,9 @@ final class ReplayCommand implements Callable<Integer> {
 
     private ExitCode replayFile() throws InvalidScenario {
         ScenarioFile file = scenarioFlags.load(target, environment);
+        if (scenarioFlags.isSwarming() && !inspectFlags.isWanted()) {
+            Problems.tellWhatSwarmsLeaveOut(List.of(file), environment);
+        }
         if (inspectFlags.isWanted()) {
             return inspect(file, scenarioFlags.again());
         }
@@ -188,13 +199,17 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode compare(ReplayLine recorded, RunResult result, Supplier<String> where) {
-        if (recorded.isInterrupted()) {
-            environment
-                    .err()
-                    .print("biplane: the recorded run was interrupted, and has no whole trace\n");
-            return ExitCode.of(result);
+    /** A run that was interrupted has no whole trace. */
+    private ExitCode compare(Checkpoints recorded, Checkpoints again, RunResult result) {
+        Optional<String> parting = recorded.partingWithin(again);
+        if (parting.isPresent()) {
+            throw new ReplayDiverged(parting.get());
         }
+        environment.tell("the recorded run has no whole trace; none of its checkpoints differs");
+        return ExitCode.of(result);
+    }
+
+    private ExitCode compare(ReplayLine recorded, RunResult result, Supplier<String> where) {
         List<String> digests = result.digests();
         if (digests.equals(recorded.digests())) {
             environment.err().print("biplane: the trace equals the recorded one\n");

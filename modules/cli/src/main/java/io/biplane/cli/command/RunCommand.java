@@ -71,13 +71,16 @@ final class RunCommand implements Callable<Integer> {
             try {
                 scenarios.add(scenarioFlags.load(file, environment));
             } catch (InvalidScenario invalid) {
-                problems.add(invalid.problems());
+                problems.add(invalid.problems(), file, files.size() == 1);
             }
         }
         if (problems.print()) {
             return ExitCode.BAD_SCENARIO.number();
         }
         scenarios.forEach(scenario -> Problems.printNotes(scenario, environment));
+        if (scenarioFlags.isSwarming()) {
+            Problems.tellWhatSwarmsLeaveOut(scenarios, environment);
+        }
         return many.isPresent() ? sweep(scenarios, many.get()) : runOnce(scenarios);
     }
 

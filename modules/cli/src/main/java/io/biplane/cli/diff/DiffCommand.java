@@ -97,7 +97,13 @@ public final class DiffCommand implements Callable<Integer> {
                 ? Side.ofRun(other, buildId)
                 : Side.ofFile(scenarioFlags.load(other, environment), flags);
         List<TextDifference.Line> scenarios = TextDifference.of(one.text(), another.text());
-        List<Parting> partings = scenarios.isEmpty() && isKnownToBeEqual(one, another)
+        boolean isKnown = scenarios.isEmpty() && isKnownToBeEqual(one, another);
+        for (Side side : isKnown ? List.<Side>of() : List.of(one, another)) {
+            side.recorded()
+                    .flatMap(ReplayLine::interruption)
+                    .ifPresent(words -> environment.tell(side.name() + " " + words));
+        }
+        List<Parting> partings = isKnown
                 ? List.of()
                 : partings(
                         pairs(one, another),

@@ -9,7 +9,9 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.source.SourcePosition;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,14 +42,24 @@ public final class Problems {
     public static ExitCode refuse(
             InvalidScenario invalid, CliEnvironment environment, ConsoleFlags flags) {
         Problems problems = new Problems(environment, flags);
-        problems.add(invalid.problems());
+        problems.all.addAll(invalid.problems());
         problems.print();
         return ExitCode.BAD_SCENARIO;
     }
 
-    /** Adds those of a file. */
-    public void add(List<Problem> problems) {
-        all.addAll(problems);
+    /** Adds those of one among several files, or of one alone. */
+    public void add(List<Problem> problems, Path file, boolean isAlone) {
+        for (Problem problem : problems) {
+            boolean isOfFlag = problem.position().file().equals(SourcePosition.COMMAND_LINE);
+            all.add(
+                    isAlone || !isOfFlag
+                            ? problem
+                            : new Problem(
+                                    problem.position(),
+                                    problem.kind(),
+                                    "for " + file + ": " + problem.message(),
+                                    problem.remedy()));
+        }
     }
 
     /** Prints them; false when there are none. */
@@ -65,5 +77,20 @@ public final class Problems {
         }
         environment.err().flush();
         return true;
+    }
+
+    /** Else a green gate would seem to vouch for all that its files expect. */
+    public static void tellWhatSwarmsLeaveOut(
+            List<ScenarioFile> scenarios, CliEnvironment environment) {
+        List<String> names = scenarios.stream()
+                .filter(ScenarioFile::hasAsWritten)
+                .map(ScenarioFile::file)
+                .toList();
+        if (!names.isEmpty()) {
+            String where =
+                    names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
+            environment.tell("a swarm does not judge what stands under 'as_written' in "
+                    + Visible.lines(where) + "; 'biplane run FILE --seeds A..B' does");
+        }
     }
 }

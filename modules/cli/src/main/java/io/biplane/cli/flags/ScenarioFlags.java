@@ -113,6 +113,11 @@ public final class ScenarioFlags {
         return CommandLine.populateCommand(new ScenarioFlags(), arguments.toArray(String[]::new));
     }
 
+    /** Whether files are drawn from as in a swarm. */
+    public boolean isSwarming() {
+        return swarm;
+    }
+
     /** Whether one seed was named by its flag. */
     public boolean hasSeed() {
         return seed.isPresent();

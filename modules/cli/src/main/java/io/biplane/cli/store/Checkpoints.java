@@ -101,6 +101,21 @@ public final class Checkpoints {
                 : Optional.of("the traces part after the last checkpoint, at " + last + "s");
     }
 
+    /** Where another run differs at a checkpoint that both have, in words; empty if nowhere. */
+    public Optional<String> partingWithin(Checkpoints other) {
+        Checkpoints common = new Checkpoints();
+        boolean isSame = true;
+        for (Map.Entry<String, TreeMap<Long, String>> own : digests.entrySet()) {
+            TreeMap<Long, String> others =
+                    other.digests.getOrDefault(own.getKey(), new TreeMap<>());
+            TreeMap<Long, String> both = new TreeMap<>(own.getValue());
+            both.keySet().retainAll(others.keySet());
+            common.digests.put(own.getKey(), both);
+            isSame &= others.entrySet().containsAll(both.entrySet());
+        }
+        return isSame ? Optional.empty() : common.partingFrom(other);
+    }
+
     private static String words(String label, long same, long other) {
         String variant = label.isEmpty() ? "" : " of " + label;
         return same < 0

@@ -1,5 +1,6 @@
 package io.biplane.cli.store;
 
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.result.Inspection;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -69,6 +70,17 @@ public record ReplayLine(
     /** Whether the user has ended the run before its time. */
     public boolean isInterrupted() {
         return !untilNanos.isEmpty();
+    }
+
+    /** Of one that was interrupted, for who is about to make it whole. */
+    public Optional<String> interruption() {
+        if (!isInterrupted()) {
+            return Optional.empty();
+        }
+        // Variants are begun in order: those before the last may have come to their end.
+        int begun = untilNanos.size();
+        return Optional.of("was interrupted at " + DurationText.print(untilNanos.get(begun - 1))
+                + (begun > 1 ? " of variant " + begun : "") + ", and is now made to its end");
     }
 
     /** What a run to the end has to repeat; nothing of one that was interrupted. */

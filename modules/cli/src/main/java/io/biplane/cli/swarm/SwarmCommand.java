@@ -1,6 +1,5 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
@@ -93,14 +92,14 @@ public final class SwarmCommand implements Callable<Integer> {
                         scenario.swarming(), seeds, startedAt + flags.budgetNanos() / CHECK_SHARE);
                 scenarios.add(scenario);
             } catch (InvalidScenario invalid) {
-                problems.add(invalid.problems());
+                problems.add(invalid.problems(), file, files.size() == 1);
             }
         }
         if (problems.print()) {
             return ExitCode.BAD_SCENARIO.number();
         }
         scenarios.forEach(scenario -> Problems.printNotes(scenario, environment));
-        tellWhatIsLeftOut(scenarios);
+        Problems.tellWhatSwarmsLeaveOut(scenarios, environment);
         SwarmRunner.Changes changes = new SwarmRunner.Changes(
                 with(scenarioFlags.again()), with(scenarioFlags.arguments()));
         return new SwarmRunner(environment, flags, consoleFlags, changes)
@@ -185,19 +184,5 @@ public final class SwarmCommand implements Callable<Integer> {
             case INTERRUPTED -> "INTERRUPTED";
             case BAD_SCENARIO, USAGE -> throw new IllegalArgumentException("" + code);
         };
-    }
-
-    /** Else a green gate would seem to vouch for all that its files expect. */
-    private void tellWhatIsLeftOut(List<ScenarioFile> scenarios) {
-        List<String> names = scenarios.stream()
-                .filter(ScenarioFile::hasAsWritten)
-                .map(ScenarioFile::file)
-                .toList();
-        if (!names.isEmpty()) {
-            String where =
-                    names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
-            environment.tell("a swarm does not judge what stands under 'as_written' in "
-                    + Visible.lines(where) + "; 'biplane run FILE --seeds A..B' does");
-        }
     }
 }

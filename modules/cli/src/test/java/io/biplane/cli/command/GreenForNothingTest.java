@@ -173,6 +173,24 @@ class GreenForNothingTest {
     }
 
     @Test
+    void the_replay_of_an_interrupted_run_is_held_to_its_checkpoints() throws Exception {
+        run("run ./a.yaml");
+        Path past = folder.resolve("store/latest").toRealPath();
+        Path line = past.resolve("replay.txt");
+        Files.writeString(line, Files.readString(line).strip() + " until=500000000\n");
+        Path checkpoints = past.resolve("checkpoints.tsv");
+        Files.writeString(checkpoints, Files.readString(checkpoints) + "\t900\tab\n");
+
+        assertThat(run("replay " + past)).as(session.err()).isZero();
+        assertThat(session.err())
+                .containsSubsequence("was interrupted at 500ms", "none of its checkpoints differs");
+
+        Files.writeString(checkpoints, "\t0\tab\n");
+        assertThat(run("replay " + past)).as(session.err()).isEqualTo(5);
+        assertThat(session.err()).contains("the traces part before 0s");
+    }
+
+    @Test
     void each_of_several_files_has_its_own_report() throws Exception {
         write("b.yaml", LOAD);
 

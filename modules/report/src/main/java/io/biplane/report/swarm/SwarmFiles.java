@@ -59,10 +59,21 @@ public final class SwarmFiles {
             if (!sweep.runs().isEmpty()) {
                 Path own = folder.resolve(folderOf(swarm, i));
                 Files.createDirectories(own);
-                SweepFiles.write(sweep, own);
+                SweepFiles.write(sweep, partOf(swarm.only(swarm.files().get(i)), verdict), own);
                 SweepFiles.writeSource(files.get(i).text(), sweep.header(), own);
             }
         }
+    }
+
+    /** A run that passes by itself may be vacuous in a swarm, and floors are the swarm's alone. */
+    private static String partOf(Swarm own, String verdict) {
+        int vacuous = own.share(SwarmRun.Verdict.VACUOUS).count();
+        return "<p>Each seed is judged by itself here. They are part of <a href=\"../" + PAGE
+                + "\">a swarm</a> whose verdict is <b>" + verdict + "</b>"
+                + (vacuous == 0
+                        ? ""
+                        : ", and for which " + vacuous + " of them tried nothing (vacuous)")
+                + ".</p>\n";
     }
 
     /** Folder with a file's distributions; files of one name are told apart by their number. */

@@ -183,7 +183,7 @@ final class SwarmPage {
                 "<h2>What has to happen sometimes</h2>\n<table><tr><th></th><th class=\"n\">runs");
         html.append("</th><th>share of all seeds there are, with 95% confidence</th></tr>\n");
         for (Swarm.Sometimes some : swarm.sometimes()) {
-            row(some.file().header().first().name() + ": " + some.what(), some.share());
+            row(swarm.nameOf(some.file()) + ": " + some.what(), some.share());
         }
         html.append("</table>\n");
     }

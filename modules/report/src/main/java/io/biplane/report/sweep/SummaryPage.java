@@ -27,9 +27,12 @@ final class SummaryPage {
                     + "<th class=\"n\">p99</th><th class=\"n\">max</th><th class=\"n\">worst seed</th>";
 
     private final Sweep sweep;
+    private final String beside;
     private final StringBuilder html = new StringBuilder(65_536);
 
-    SummaryPage(Sweep sweep) {
+    /** @param beside HTML that stands below the verdict */
+    SummaryPage(Sweep sweep, String beside) {
+        this.beside = beside;
         this.sweep = sweep;
     }
 
@@ -60,7 +63,9 @@ final class SummaryPage {
         if (sweep.isPartial()) {
             html.append("; interrupted, ").append(sweep.seedCount()).append(" were wanted");
         }
-        html.append("</p>\n<p>")
+        html.append("</p>\n")
+                .append(beside)
+                .append("<p>")
                 .append(Svg.escape(sweep.header().first().heading().description()));
         html.append("</p>\n<p class=\"meta\">seeds ").append(sweep.seeds()).append(" · build ");
         html.append(Svg.escape(sweep.header().buildId()));

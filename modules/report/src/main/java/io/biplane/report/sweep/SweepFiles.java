@@ -23,11 +23,16 @@ public final class SweepFiles {
 
     /** Writes all files; the same sweep gives the same bytes. */
     public static void write(Sweep sweep, Path folder) throws IOException {
+        write(sweep, "", folder);
+    }
+
+    /** The same, with HTML that stands below the page's verdict. */
+    public static void write(Sweep sweep, String beside, Path folder) throws IOException {
         // What each seed came to goes first, should the disk be nearly full.
         file(folder, "seeds.tsv", SeedTable.of(sweep));
         file(folder, SUMMARY, SummaryJson.of(sweep));
         file(folder, "outages.svg", OutagePicture.draw(sweep));
-        file(folder, PAGE, new SummaryPage(sweep).render());
+        file(folder, PAGE, new SummaryPage(sweep, beside).render());
     }
 
     /** What {@link #SUMMARY} holds. */

@@ -275,13 +275,7 @@ final class Timeline {
                     || halted.contains(state)) {
                 own.add(outcome(state, StepOutcome.Ending.HELD_BACK, state.otherwise.why()));
             } else if (state.firing.atNanos() < 0) {
-                own.add(outcome(
-                        state,
-                        StepOutcome.Ending.NEVER_FIRED,
-                        state.triggered
-                                ? "what it waits for came too late for a run of "
-                                        + DurationText.print(endNanos)
-                                : "it fires " + state.step.trigger()));
+                own.add(outcome(state, StepOutcome.Ending.NEVER_FIRED, whyNot(state, endNanos)));
             } else if (state.completedAtNanos < 0 && !state.otherwise.why().isEmpty()) {
                 own.add(outcome(state, state.otherwise.ending(), state.otherwise.why()));
             } else if (state.completedAtNanos < 0 && hasAnEnd(state.step)) {
@@ -298,6 +292,16 @@ final class Timeline {
             outcomes.addAll(own);
         }
         return outcomes;
+    }
+
+    private static String whyNot(StepState state, long endNanos) {
+        if (state.step.trigger() instanceof StepTrigger.At at && at.atNanos() >= endNanos) {
+            return "it is due at " + DurationText.print(at.atNanos()) + ", and the run ended at "
+                    + DurationText.print(endNanos);
+        }
+        return state.triggered
+                ? "what it waits for came too late for a run of " + DurationText.print(endNanos)
+                : "it fires " + state.step.trigger();
     }
 
     /**

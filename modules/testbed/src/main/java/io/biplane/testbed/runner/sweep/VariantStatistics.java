@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * One variant over all seeds.
@@ -30,6 +31,8 @@ public record VariantStatistics(
         List<OfMeasure> measures,
         List<OfExpectation> checks,
         List<OfExpectation> thresholds) {
+    private static final Pattern AROUND_STEP = Pattern.compile(" (?:before|after) \\S+$");
+
     public VariantStatistics {
         measures = List.copyOf(measures);
         checks = List.copyOf(checks);
@@ -156,9 +159,11 @@ public record VariantStatistics(
 
     /** The same of a threshold's text and the id of its step, which may be empty. */
     public static String nameOf(String text, String step) {
-        return step.isEmpty() || (text + " ").contains(" " + step + " ")
+        // Which firing is the first or last is a seed's chance; the bound is one.
+        String id = AROUND_STEP.matcher(text).find() ? step.split("#", 2)[0] : step;
+        return id.isEmpty() || (text + " ").contains(" " + id + " ")
                 ? text
-                : text + " (" + step + ")";
+                : text + " (" + id + ")";
     }
 
     /** What seeds say of one name. */
