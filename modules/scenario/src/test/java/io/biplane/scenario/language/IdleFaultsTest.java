@@ -63,5 +63,9 @@ final class IdleFaultsTest {
                 .extracting(Note::text)
                 .hasSize(expected.isEmpty() ? 0 : 1)
                 .allMatch(note -> note.contains(expected));
+        String waiting = text + "\nbudget: { max_unavailable: 4 }";
+        assertThat(ScenarioFile.parse("test.yaml", waiting, Overrides.NONE).notes())
+                .as("a budget may put either step off")
+                .isEmpty();
     }
 }

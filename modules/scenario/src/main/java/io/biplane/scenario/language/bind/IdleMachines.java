@@ -18,11 +18,13 @@ import java.util.Optional;
  * node has moved. No mistakes: another seed or variant of the file may have the nodes.
  *
  * @param beside other steps of the run, whose times are not known
+ * @param mayWait whether a budget may put steps off, or hold them back for good
  */
 record IdleMachines(
         List<TimelineStep> steps,
         List<TimelineStep> beside,
         StepTimes times,
+        boolean mayWait,
         Clusters clusters,
         ReadContext context) {
     void check(TimelineStep step) {
@@ -95,7 +97,7 @@ record IdleMachines(
                         && move.node().toString().equals(machine)
                         && other.trigger() instanceof StepTrigger.At at
                         && at.atNanos() < times.firesAt(step))
-                .filter(move -> isIdle(machine, Long.MAX_VALUE))
+                .filter(move -> !mayWait && isIdle(machine, Long.MAX_VALUE))
                 .findFirst();
     }
 
@@ -103,7 +105,7 @@ record IdleMachines(
     private long latest(TimelineStep step, boolean isEndMeant) {
         if (!(step.trigger() instanceof StepTrigger.At at)
                 || step.isDrawn()
-                || times.hasQuiet()
+                || mayWait
                 || isEndMeant && step.forNanos().isEmpty()) {
             return Long.MAX_VALUE;
         }

@@ -126,8 +126,14 @@ public final class ScenarioBinder {
                 cluster -> cluster.storage().pins().forEach(pin -> all.checkPin(cluster, pin)));
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
-        if (isSound(fields, all) && !fields.isBroken(ScenarioKeys.BUDGET) && !budget.movesSteps()) {
-            new NodeWalk(written, context, isTyped).check(beside);
+        if (isSound(fields, all)) {
+            boolean mayWait = fields.isBroken(ScenarioKeys.BUDGET) || budget.movesSteps();
+            StepTimes times = new StepTimes(written, horizonNanos, hasQuiet(fields));
+            written.forEach(new IdleMachines(
+                    written, beside, times, mayWait, all.clusters(), context)::check);
+            if (!mayWait) {
+                new NodeWalk(written, context, isTyped).check(beside);
+            }
         }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);

@@ -47,11 +47,6 @@ final class StepTimes {
         this.steps.forEach(this::time);
     }
 
-    /** Whether there are quiet windows, which put faults off. */
-    boolean hasQuiet() {
-        return hasQuiet;
-    }
-
     /** Reports a window that is empty for every step it is about. */
     void checkRoom(Scope.Window window, SourcePosition position, ReadContext context) {
         if (window instanceof Scope.During during) {

@@ -79,9 +79,7 @@ final class TimelineCheck {
      * @param beside other steps of the run, which may bring binaries
      */
     void checkWhole(Clusters clusters, List<TimelineStep> beside) {
-        IdleMachines idle = new IdleMachines(steps, beside, times, clusters, context);
         for (TimelineStep step : steps) {
-            idle.check(step);
             checkLive(step, clusters);
             checkActor(step, clusters);
         }
