@@ -126,7 +126,7 @@ class SwarmMishapsTest {
 
     @Test
     void the_pages_of_files_of_one_name_agree_with_their_swarm() throws IOException {
-        String text = TINY.replace("overall:", "sometimes: [node_joined], after still:")
+        String text = TINY.replace("overall:", "sometimes: [node_joined], after still for main:")
                 .replace("at: 300ms,", "every: 100ms..300ms, between: [100ms, 800ms],");
         String one = file("x/f.yaml", text);
         String other = file("y/f.yaml", text);

@@ -105,7 +105,19 @@ record FaultWindows(List<FaultWindow> steps) {
     }
 
     Optional<Cause> last(String host, long from, long until, Subject subject) {
-        return gravest(naming(host, subject), from, until).map(FaultWindows::cause);
+        return (subject == Subject.CLOCK
+                        ? ofClock(host, from, until).gravest()
+                        : gravest(naming(host, subject), from, until))
+                .map(FaultWindows::cause);
+    }
+
+    ClockSteps ofClock(String host, long from, long until) {
+        return new ClockSteps(
+                naming(host, Subject.CLOCK)
+                        .filter(step -> isInForce(step, from, until))
+                        .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
+                        .toList(),
+                until);
     }
 
     /**
@@ -145,7 +157,6 @@ record FaultWindows(List<FaultWindow> steps) {
         return among.filter(step -> isInForce(step, from, until))
                 .max(Comparator.comparingLong(
                                 (FaultWindow step) -> step.action().delayNanos())
-                        .thenComparingLong(step -> step.clockOffsetNanos(until))
                         .thenComparingLong(FaultWindow::fromNanos));
     }
 

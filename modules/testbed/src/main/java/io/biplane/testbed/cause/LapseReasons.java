@@ -35,9 +35,6 @@ final class LapseReasons {
      */
     private static final long JUMP_NANOS = 100_000_000L;
 
-    /** A clock that is off by less ends no lease, unless others refuse it. Our choice. */
-    private static final long SLIGHT_OFFSET_NANOS = 100_000_000L;
-
     private final Troubles troubles;
     private final List<LeaseGap> gaps;
 
@@ -68,10 +65,9 @@ final class LapseReasons {
                 .isPresent();
         boolean isGrave = hindered.filter(found -> isGrave(found, at)).isPresent();
         Optional<Cause> jump = wrongClock(
-                        gap,
-                        troubles.ofSteps(
-                                step -> step.action().clock().jumpNanos() >= RENEWAL_NANOS))
-                .filter(why -> at - why.atNanos() < JUMP_NANOS);
+                gap,
+                troubles.ofSteps(step -> step.action().clock().jumpNanos() >= RENEWAL_NANOS
+                        && at - step.fromNanos() < JUMP_NANOS));
         if (jump.isPresent() && !isGrave && !isCut && !isAlone) {
             return troubles.withStep(because(what, jump.get()), holder);
         }
@@ -88,7 +84,7 @@ final class LapseReasons {
         if (isAlone || stopsHeartbeats(gap, out)) {
             return unheard(gap, what, others);
         }
-        Optional<Cause> clock = wrongClock(gap, withoutSlightClocks(gap));
+        Optional<Cause> clock = isClockHarmless(gap) ? Optional.empty() : wrongClock(gap, troubles);
         if (clock.isEmpty() && renewedLate(gap, 2).isPresent()) {
             return List.of(because(what, late.orElseThrow()));
         }
@@ -300,11 +296,11 @@ final class LapseReasons {
                         + " found no quorum while " + who + (areDown ? down : " did not answer"));
     }
 
-    private Troubles withoutSlightClocks(LeaseGap gap) {
+    private boolean isClockHarmless(LeaseGap gap) {
         long at = gap.fromNanos();
-        return troubles.facts().hasClockRefusal(gap.holder(), at - BEFORE_EXPIRY_NANOS, at)
-                ? troubles
-                : troubles.ofSteps(step -> step.clockOffsetNanos(at) >= SLIGHT_OFFSET_NANOS);
+        long from = at - BEFORE_EXPIRY_NANOS;
+        return !troubles.facts().hasClockRefusal(gap.holder(), from, at)
+                && troubles.timeline().ofClock(gap.holder(), from, at).areSlight();
     }
 
     /** Leases end by the clock: one that is wrong ends them too early. */

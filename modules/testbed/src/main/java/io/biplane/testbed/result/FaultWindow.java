@@ -155,10 +155,10 @@ public record FaultWindow(
         return lasting || untilNanos.orElse(fromNanos) - fromNanos > MOMENT_NANOS_MAX;
     }
 
-    /** How far it has set a clock wrong by an instant, or by its end, in either direction. */
+    /** How far it has set a clock ahead by an instant, or by its end; negative: back. */
     public long clockOffsetNanos(long byNanos) {
         ClockError error = action.clock();
         long lasted = Math.max(0, endNanos(byNanos) - fromNanos);
-        return Math.abs(error.jumpNanos() + (long) (error.driftPpm() / 1e6 * lasted));
+        return error.jumpNanos() + (long) (error.driftPpm() / 1e6 * lasted);
     }
 }

@@ -31,7 +31,8 @@ public record VariantStatistics(
         List<OfMeasure> measures,
         List<OfExpectation> checks,
         List<OfExpectation> thresholds) {
-    private static final Pattern AROUND_STEP = Pattern.compile(" (?:before|after) \\S+$");
+    private static final Pattern AROUND_STEP =
+            Pattern.compile(" (?:before|after) \\S+(?: for \\S+)?(?: with .*)?$");
 
     public VariantStatistics {
         measures = List.copyOf(measures);
