@@ -127,13 +127,7 @@ public final class ScenarioBinder {
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
         if (isSound(fields, all)) {
-            boolean mayWait = fields.isBroken(ScenarioKeys.BUDGET) || budget.movesSteps();
-            StepTimes times = new StepTimes(written, horizonNanos, hasQuiet(fields));
-            written.forEach(new IdleMachines(
-                    written, beside, times, mayWait, all.clusters(), context)::check);
-            if (!mayWait) {
-                new NodeWalk(written, context, isTyped).check(beside);
-            }
+            checkNodes(fields, written, budget, all.clusters(), horizonNanos);
         }
         List<TimelineStep> timeline = BudgetBinder.kept(written, budget);
         Expectations expectations = expectations(fields, all, written, horizonNanos);
@@ -288,6 +282,22 @@ public final class ScenarioBinder {
             check.checkWhole(known.clusters(), beside);
         }
         return timeline;
+    }
+
+    /** Where the nodes are when steps fire, as far as the budget lets that be known. */
+    private void checkNodes(
+            Fields fields,
+            List<TimelineStep> written,
+            FaultBudget budget,
+            Clusters clusters,
+            long horizonNanos) {
+        boolean mayWait = fields.isBroken(ScenarioKeys.BUDGET) || budget.movesSteps();
+        StepTimes times = new StepTimes(written, horizonNanos, hasQuiet(fields));
+        written.forEach(
+                new IdleMachines(written, beside, times, mayWait, clusters, context)::check);
+        if (!mayWait) {
+            new NodeWalk(written, context, isTyped).check(beside);
+        }
     }
 
     private static boolean hasQuiet(Fields fields) {
