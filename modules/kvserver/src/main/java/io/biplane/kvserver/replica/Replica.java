@@ -144,7 +144,6 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @TraceName("replica.read-from-disk")
     private record ReadFromDisk(long ticket) implements Command {}
 
-    /** Room for what arrives while the log is read back; the store sends nothing else meanwhile. */
     /** A property of Raft is broken. Raft knows no ranges: the r2 of its words is a replica. */
     public static final class GroupViolation extends InvariantViolation {
         private static final long serialVersionUID = 1L;
@@ -162,6 +161,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
         }
     }
 
+    /** Room for what arrives while the log is read back; the store sends nothing else meanwhile. */
     private static final int STASH_CAPACITY = 100_000;
 
     private final RangeId range;

@@ -208,7 +208,8 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             missed.add(
                     hasEnded
                             ? "served: no run went on after its last fault; end the faults before the"
-                                    + " horizon, by 'for' or 'heal', and leave a node the time to start, or give --floor served=0"
+                                    + " horizon, by 'for' or 'heal', and leave a node the time"
+                                    + " to start, or give --floor served=0"
                             : "served: no run came to its end");
         } else if (served > 0) {
             loaded.stream()
