@@ -327,7 +327,8 @@ public class StoppedRunTest {
         assertThat(told(real, 0, "explain", run)).contains("keys=5").doesNotContain("keys=6");
         assertThat(told(real, 0, "explain", run, "--at=2s")).contains("over, since 0.800 s");
         assertThat(told(real, 130, "report", run)).contains("the trace equals the recorded one");
-        assertThat(told(real, 0, "replay", run, "-q")).contains("recorded run was interrupted");
+        assertThat(told(real, 0, "replay", run, "-q"))
+                .contains("recorded run was interrupted", "checkpoints differs (2 compared)");
         assertThat(told(real, 0, "diff", run, run)).contains("all events are the same");
         assertThat(told(real, 0, "diff", run, file, "--seed=1"))
                 .contains(
@@ -336,6 +337,8 @@ public class StoppedRunTest {
         assertThat(Path.of(run, "results.json"))
                 .content()
                 .contains("it is due at 1.1s, and the run ended at 800ms");
+        Files.delete(Path.of(run, "checkpoints.tsv"));
+        assertThat(told(real, 0, "replay", run, "-q")).contains("no checkpoint could be compared");
     }
 
     /** From the set-up to the recovery behind the horizon. */

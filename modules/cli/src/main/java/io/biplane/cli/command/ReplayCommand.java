@@ -172,11 +172,11 @@ final class ReplayCommand implements Callable<Integer> {
 
     private ExitCode replayFile() throws InvalidScenario {
         ScenarioFile file = scenarioFlags.load(target, environment);
-        if (scenarioFlags.isSwarming() && !inspectFlags.isWanted()) {
-            Problems.tellWhatSwarmsLeaveOut(List.of(file), environment);
-        }
         if (inspectFlags.isWanted()) {
             return inspect(file, scenarioFlags.again());
+        }
+        if (scenarioFlags.isSwarming()) {
+            Problems.tellWhatSwarmsLeaveOut(List.of(file), environment);
         }
         ScenarioRunner runner = new ScenarioRunner(environment, runFlags, consoleFlags, true);
         return ExitCode.of(runner.run(file, scenarioFlags.again()));
@@ -205,7 +205,11 @@ final class ReplayCommand implements Callable<Integer> {
         if (parting.isPresent()) {
             throw new ReplayDiverged(parting.get());
         }
-        environment.tell("the recorded run has no whole trace; none of its checkpoints differs");
+        long compared = recorded.countIn(again);
+        environment.tell("the recorded run has no whole trace; "
+                + (compared == 0
+                        ? "no checkpoint could be compared either, so whether this is the same run is not known"
+                        : "none of its checkpoints differs (" + compared + " compared)"));
         return ExitCode.of(result);
     }
 

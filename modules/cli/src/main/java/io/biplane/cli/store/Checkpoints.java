@@ -101,6 +101,17 @@ public final class Checkpoints {
                 : Optional.of("the traces part after the last checkpoint, at " + last + "s");
     }
 
+    /** How many of these another run has, too. */
+    public long countIn(Checkpoints other) {
+        return digests.entrySet().stream()
+                .mapToLong(own -> own.getValue().keySet().stream()
+                        .filter(
+                                other.digests.getOrDefault(own.getKey(), new TreeMap<>())
+                                        ::containsKey)
+                        .count())
+                .sum();
+    }
+
     /** Where another run differs at a checkpoint that both have, in words; empty if nowhere. */
     public Optional<String> partingWithin(Checkpoints other) {
         Checkpoints common = new Checkpoints();

@@ -11,9 +11,8 @@ import java.util.Optional;
  */
 public final class DamagedStoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final String OF_DISK = "the disk's ";
-    private static final String DAMAGED = " are damaged: ";
 
+    private final String store;
     private final String finding;
 
     /**
@@ -21,9 +20,10 @@ public final class DamagedStoreException extends RuntimeException {
      * @param finding what was found where
      */
     public DamagedStoreException(String store, String finding) {
-        super(OF_DISK + store + DAMAGED + finding
+        super("the disk's " + store + " are damaged: " + finding
                 + "; a node must not go on with them: give it an empty disk and let the others "
                 + "bring it what it had");
+        this.store = store;
         this.finding = store + ": " + finding;
     }
 
@@ -32,12 +32,9 @@ public final class DamagedStoreException extends RuntimeException {
         return finding;
     }
 
-    /** The store that the message of such an exception names; empty for any other text. */
-    public static Optional<String> storeIn(String message) {
-        int end = message.indexOf(DAMAGED);
-        return message.startsWith(OF_DISK) && end >= OF_DISK.length()
-                ? Optional.of(message.substring(OF_DISK.length(), end))
-                : Optional.empty();
+    /** In which one it was found, such as {@code records}. */
+    public String store() {
+        return store;
     }
 
     /** The damage a failure comes from, however often it was wrapped; empty when from none. */

@@ -8,6 +8,7 @@ import io.biplane.node.drain.NodeDrain;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Changes that a node as a whole tells of. */
 public sealed interface NodeChange extends StateChange {
@@ -116,8 +117,15 @@ public sealed interface NodeChange extends StateChange {
      * @param host name of the node's machine
      * @param isPassing whether the next process may find the disk well: it hangs, is full, or
      *     failed to sync
+     * @param damaged the store in which damage was found, if that is why
      */
-    record EndedOverDisk(String host, boolean isPassing, String reason) implements NodeChange {
+    record EndedOverDisk(String host, boolean isPassing, String reason, Optional<String> damaged)
+            implements NodeChange {
+        /** No store is known to be damaged. */
+        public EndedOverDisk(String host, boolean isPassing, String reason) {
+            this(host, isPassing, reason, Optional.empty());
+        }
+
         @Override
         public String kind() {
             return "disk.ended_process";

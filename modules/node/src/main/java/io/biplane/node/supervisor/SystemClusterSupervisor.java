@@ -109,7 +109,7 @@ public final class SystemClusterSupervisor {
                 return start(boot, services, context, timers);
             } catch (DamagedStoreException | CorruptDataException damaged) {
                 // As with a binary that is refused: nothing has begun yet.
-                services.emit(overDisk(services, damaged.getMessage()));
+                services.emit(overDisk(services, damaged));
                 return Behaviors.stopped();
             }
         }));
@@ -167,8 +167,12 @@ public final class SystemClusterSupervisor {
                 }));
     }
 
-    private static NodeChange overDisk(HostServices services, String reason) {
-        return new NodeChange.EndedOverDisk(services.hostName(), false, reason);
+    private static NodeChange overDisk(HostServices services, RuntimeException damage) {
+        return new NodeChange.EndedOverDisk(
+                services.hostName(),
+                false,
+                damage.getMessage(),
+                DamagedStoreException.in(damage).map(DamagedStoreException::store));
     }
 
     private static Behavior<Command> keep(StashBuffer<Command> stash, Command order) {
@@ -257,7 +261,7 @@ public final class SystemClusterSupervisor {
         HostServices services = parts.services();
         DamagedStoreException.in(part.getCause())
                 .ifPresentOrElse(
-                        damaged -> services.emit(overDisk(services, damaged.getMessage())),
+                        damaged -> services.emit(overDisk(services, damaged)),
                         () -> DiskFailure.reasonIn(part.getCause())
                                 .ifPresent(reason -> services.emit(new NodeChange.EndedOverDisk(
                                         services.hostName(), true, reason))));

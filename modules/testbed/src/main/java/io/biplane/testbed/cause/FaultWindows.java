@@ -139,13 +139,10 @@ record FaultWindows(List<FaultWindow> steps) {
     Optional<Cause> damage(String host, String store, long at) {
         return naming(host)
                 .filter(step -> step.action().isDamage() && step.fromNanos() <= at)
-                .max(Comparator.comparing((FaultWindow step) -> store.startsWith(lastWord(step)))
+                .max(Comparator.comparing((FaultWindow step) ->
+                                step.action().damaged().equals(Optional.of(store)))
                         .thenComparingLong(FaultWindow::fromNanos))
                 .map(FaultWindows::cause);
-    }
-
-    private static String lastWord(FaultWindow step) {
-        return step.label().substring(step.label().lastIndexOf(' ') + 1);
     }
 
     Stream<FaultWindow> naming(String host, Subject subject) {

@@ -1,7 +1,6 @@
 package io.biplane.testbed.cause;
 
 import io.biplane.base.buggify.BuggifyPoint;
-import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kernel.sim.BuggifyFiring;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.change.KvChange;
@@ -123,7 +122,7 @@ public final class RunFacts {
         } else if (change instanceof NodeChange.EndedOverClock) {
             endings.put(host, new Ending(Kind.CLOCK, Optional.empty()));
         } else if (change instanceof NodeChange.EndedOverDisk over) {
-            endings.put(host, new Ending(Kind.DISK, DamagedStoreException.storeIn(over.reason())));
+            endings.put(host, new Ending(Kind.DISK, over.damaged()));
         }
     }
 

@@ -7,18 +7,25 @@ import io.biplane.storage.journal.PersistencePlugins;
 /** What a node keeps on its simulated disk. */
 public enum NodeVolume {
     /** Who the node is, what it promised, how often it started. */
-    RECORDS(RecordFile.NAME),
+    RECORDS(RecordFile.NAME, RecordFile.NAME),
     /** Raft logs. */
-    LOG(PersistencePlugins.journalVolume(SimCluster.STORE)),
+    LOG(PersistencePlugins.journalVolume(SimCluster.STORE), "logs"),
     /** Raft logs as they were when their beginnings were cut. */
-    SNAPSHOTS(PersistencePlugins.snapshotVolume(SimCluster.STORE)),
+    SNAPSHOTS(PersistencePlugins.snapshotVolume(SimCluster.STORE), "snapshots"),
     /** Rows of ranges. */
-    ROWS(Engine.VOLUME);
+    ROWS(Engine.VOLUME, "rows");
 
     private final String volume;
+    private final String store;
 
-    NodeVolume(String volume) {
+    NodeVolume(String volume, String store) {
         this.volume = volume;
+        this.store = store;
+    }
+
+    /** What {@link io.biplane.kernel.host.DamagedStoreException#store} calls it. */
+    public String store() {
+        return store;
     }
 
     /** The volume's name on the disk. */

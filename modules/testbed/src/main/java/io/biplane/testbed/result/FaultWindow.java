@@ -1,6 +1,7 @@
 package io.biplane.testbed.result;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
@@ -53,6 +54,7 @@ public record FaultWindow(
      * @param delayNanos about how long it holds up one request that it meets: 0 for not by itself,
      *     {@link #STOPS} for as long as it lasts
      * @param clock how it sets a clock wrong
+     * @param damaged the store that it damages, by the name under which a node finds that
      */
     public record Action(
             String verb,
@@ -60,13 +62,14 @@ public record FaultWindow(
             boolean heals,
             Subject subject,
             long delayNanos,
-            ClockError clock) {
+            ClockError clock,
+            Optional<String> damaged) {
         /** Lets nothing pass. */
         public static final long STOPS = Long.MAX_VALUE;
 
         /** One that lets nothing pass. */
         public Action(String verb, boolean isFault, boolean heals, Subject subject) {
-            this(verb, isFault, heals, subject, STOPS, ClockError.NONE);
+            this(verb, isFault, heals, subject, STOPS, ClockError.NONE, Optional.empty());
         }
 
         /** Whether it harms what a disk holds, and not its speed: that outlasts it. */

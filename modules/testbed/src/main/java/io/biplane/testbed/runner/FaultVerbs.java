@@ -284,12 +284,7 @@ final class FaultVerbs {
     }
 
     void damageDisk(MachineFault.DamageDisk verb, Firing firing) {
-        NodeVolume where = switch (verb.store()) {
-            case RECORDS -> NodeVolume.RECORDS;
-            case LOG -> NodeVolume.LOG;
-            case SNAPSHOTS -> NodeVolume.SNAPSHOTS;
-            case ROWS -> NodeVolume.ROWS;
-        };
+        NodeVolume where = Translation.volume(verb);
         Damage damage = switch (verb.damage()) {
             case BIT_ROT -> Damage.BIT_ROT;
             case MISDIRECTED_WRITE -> Damage.MISDIRECTED_WRITE;

@@ -25,6 +25,7 @@ import io.biplane.testbed.client.Schedule;
 import io.biplane.testbed.client.Selection;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.NodeConfig;
+import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.RangePin;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 import io.biplane.testbed.result.FaultWindow.Action;
@@ -100,7 +101,19 @@ public final class Translation {
                 facts.heals(),
                 subject(verb),
                 delayNanos(verb),
-                clockError(verb));
+                clockError(verb),
+                verb instanceof MachineFault.DamageDisk damage
+                        ? Optional.of(volume(damage).store())
+                        : Optional.empty());
+    }
+
+    static NodeVolume volume(MachineFault.DamageDisk verb) {
+        return switch (verb.store()) {
+            case RECORDS -> NodeVolume.RECORDS;
+            case LOG -> NodeVolume.LOG;
+            case SNAPSHOTS -> NodeVolume.SNAPSHOTS;
+            case ROWS -> NodeVolume.ROWS;
+        };
     }
 
     private static ClockError clockError(Verb verb) {
