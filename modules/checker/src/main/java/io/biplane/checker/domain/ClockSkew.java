@@ -78,6 +78,7 @@ public final class ClockSkew {
                 operation.output(),
                 operation.outcome(),
                 new Operation.Span(
-                        invokeIndex, returnIndex, span.invokedAtNanos(), span.returnedAtNanos()));
+                        invokeIndex, returnIndex, span.invokedAtNanos(), span.returnedAtNanos()),
+                operation.partial());
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.checker.domain;
 
 import io.biplane.checker.domain.LogOperation.Message;
+import io.biplane.checker.domain.LogOperation.Told;
 import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.model.ModelMismatchException;
@@ -11,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Logs of messages as Kafka has them, each key one: {@code send}, {@code poll} or {@code txn} with
@@ -22,12 +25,13 @@ import java.util.TreeMap;
  * {@code subscribe} with the keys that the process polls from then on. Each message of a key is
  * sent once.
  *
- * <p>The order of a log is that of all offsets that acknowledged sends or polls tell; gaps in it
- * are no fault, since transactions leave some. Source of the faults and their names: Jepsen's
- * workload {@code kafka}. As there, gaps between the sends of a transaction are no fault, and what
- * a process polls that has subscribed may jump, since its keys change hands when nobody sees it;
- * cycles of transactions are not looked for. Takes time that grows with the length of the history,
- * times the logarithm of a log's.
+ * <p>The order of a log is that of all offsets that acknowledged sends or polls tell, and sends of
+ * unknown outcome of which a message was polled; gaps in it are no fault, since transactions leave
+ * some. What other polls were given must fit into it, and counts as not polled. Source of the
+ * faults and their names: Jepsen's workload {@code kafka}. As there, gaps between the sends of a
+ * transaction are no fault, and what a process polls that has subscribed may jump, since its keys
+ * change hands when nobody sees it; cycles of transactions are not looked for. Takes time that
+ * grows with the length of the history, times the logarithm of a log's.
  */
 public final class KafkaChecker {
     private final Report report = new Report("kafka");
@@ -44,7 +48,7 @@ public final class KafkaChecker {
     private static final class Log {
         private final Map<Object, LogOperation> senders = new LinkedHashMap<>();
         /** By offset the messages seen there, the first that told each. */
-        private final TreeMap<Long, Map<Object, LogOperation>> offsets = new TreeMap<>();
+        private final TreeMap<Long, Map<Object, Told>> offsets = new TreeMap<>();
         /** By message the offsets at which it was seen. */
         private final Map<Object, Set<Long>> places = new LinkedHashMap<>();
         /** By message the first poll that gave it. */
@@ -53,16 +57,50 @@ public final class KafkaChecker {
         /** Messages that were sent again: nobody can tell of which send a poll shows one. */
         private final Set<Object> sentTwice = new LinkedHashSet<>();
 
+        /** What polls were given that did not end well; it may be of a transaction that aborted. */
+        private final List<Told> glimpsed = new ArrayList<>();
+
         private long highest = -1;
-        private Optional<LogOperation> highestBy = Optional.empty();
+        private Optional<Told> highestBy = Optional.empty();
 
         void place(Message message, LogOperation by) {
             message.offset().ifPresent(offset -> {
                 offsets.computeIfAbsent(offset, at -> new LinkedHashMap<>())
-                        .putIfAbsent(message.value(), by);
+                        .putIfAbsent(message.value(), new Told(message, by));
                 places.computeIfAbsent(message.value(), name -> new LinkedHashSet<>())
                         .add(offset);
             });
+        }
+
+        /** With its offset if it has none, and others agree on one. */
+        Message located(Message message) {
+            Set<Long> known = places.get(message.value());
+            if (message.offset().isPresent()
+                    || known == null
+                    || known.size() > 1
+                    || sentTwice.contains(message.value())) {
+                return message;
+            }
+            long offset = known.iterator().next();
+            return new Message(
+                    Optional.of(offset),
+                    message.value(),
+                    message.step(),
+                    offsets.get(offset).get(message.value()).witnesses());
+        }
+
+        /** Its offsets, and those that were only glimpsed. */
+        Log withGlimpsed() {
+            if (glimpsed.isEmpty()) {
+                return this;
+            }
+            Log all = new Log();
+            all.sentTwice.addAll(sentTwice);
+            Stream.concat(
+                            offsets.values().stream().flatMap(at -> at.values().stream()),
+                            glimpsed.stream())
+                    .forEach(told -> all.place(told.message(), told.by()));
+            return all;
         }
     }
 
@@ -82,8 +120,12 @@ public final class KafkaChecker {
         }
         operations.forEach(this::collectSends);
         operations.forEach(this::collectPolls);
-        operations.forEach(this::checkOrigins);
-        logs.forEach(this::checkOffsets);
+        operations.forEach(this::collectCommitted);
+        List<LogOperation> acknowledged =
+                operations.stream().filter(one -> one.operation().isOk()).toList();
+        acknowledged.forEach(this::locate);
+        acknowledged.forEach(this::checkOrigins);
+        logs.forEach((key, log) -> checkOffsets(key, log.withGlimpsed()));
         logs.forEach(this::checkLost);
         new LogSessions(report, this::skipped).check(operations);
         long unseen = unseen();
@@ -123,13 +165,50 @@ public final class KafkaChecker {
         poll.polls().forEach((key, messages) -> {
             Log log = log(key);
             for (Message message : messages) {
+                if (!poll.operation().isOk()) {
+                    log.glimpsed.add(new Told(message, poll));
+                    continue;
+                }
                 polled++;
                 log.place(message, poll);
                 log.readers.putIfAbsent(message.value(), poll);
+            }
+        });
+    }
+
+    /** A transaction of unknown outcome has committed if one of its messages was polled. */
+    private void collectCommitted(LogOperation sender) {
+        if (sender.operation().outcome() != EventType.INFO) {
+            return;
+        }
+        Optional<LogOperation> proof = sender.sends().entrySet().stream()
+                .flatMap(sent -> sent.getValue().stream()
+                        .map(Message::value)
+                        .filter(value -> !log(sent.getKey()).sentTwice.contains(value))
+                        .map(log(sent.getKey()).readers::get))
+                .filter(Objects::nonNull)
+                .findFirst();
+        proof.ifPresent(poll -> sender.sends()
+                .forEach((key, messages) -> messages.forEach(message -> log(key).place(
+                                new Message(
+                                        message.offset(),
+                                        message.value(),
+                                        message.step(),
+                                        List.of(poll.operation())),
+                                sender))));
+    }
+
+    /** Gives its messages the offsets that only others tell, and sees how far it has polled. */
+    private void locate(LogOperation operation) {
+        operation.sends().forEach((key, messages) -> messages.replaceAll(log(key)::located));
+        operation.polls().forEach((key, messages) -> {
+            Log log = log(key);
+            messages.replaceAll(log::located);
+            for (Message message : messages) {
                 long offset = message.offset().orElse(-1L);
                 if (offset > log.highest) {
                     log.highest = offset;
-                    log.highestBy = Optional.of(poll);
+                    log.highestBy = Optional.of(new Told(message, operation));
                 }
             }
         });
@@ -145,16 +224,22 @@ public final class KafkaChecker {
                 }
                 Optional<LogOperation> sender =
                         Optional.ofNullable(log(key).senders.get(message.value()));
+                Told given = new Told(message, poll);
                 if (sender.isEmpty() || poll.operation().isBefore(sender.get().operation())) {
-                    broken("unwritten-poll", key, message + " had not been sent by then", poll);
+                    broken("unwritten-poll", key, message + " had not been sent by then", given);
                 } else if (sender.get() == poll) {
                     broken(
                             "precommitted-read",
                             key,
                             message + " is its own, not committed yet",
-                            poll);
+                            given);
                 } else if (sender.get().operation().outcome() == EventType.FAIL) {
-                    broken("G1a", key, message + " was sent by what failed", sender.get(), poll);
+                    broken(
+                            "G1a",
+                            key,
+                            message + " was sent by what failed",
+                            new Told(message, sender.get()),
+                            given);
                 }
             }
         });
@@ -168,7 +253,7 @@ public final class KafkaChecker {
                         "inconsistent-offsets",
                         key,
                         "offset " + offset + " has the messages " + List.copyOf(messages.keySet()),
-                        messages.values().toArray(LogOperation[]::new));
+                        messages.values().toArray(Told[]::new));
             }
         });
         log.places.forEach((message, offsets) -> {
@@ -176,9 +261,9 @@ public final class KafkaChecker {
                 return;
             }
             if (offsets.size() > 1) {
-                LogOperation[] tellers = offsets.stream()
+                Told[] tellers = offsets.stream()
                         .map(offset -> log.offsets.get(offset).get(message))
-                        .toArray(LogOperation[]::new);
+                        .toArray(Told[]::new);
                 broken(
                         "duplicate",
                         key,
@@ -189,8 +274,8 @@ public final class KafkaChecker {
     }
 
     /**
-     * Messages that nobody polled, though a later one was: only of acknowledged ones is it known,
-     * but for polls, where they are.
+     * Messages that nobody polled, though a later one was: only of committed ones is it known, but
+     * for polls, where they are.
      */
     private void checkLost(Object key, Log log) {
         log.senders.keySet().forEach(message -> {
@@ -201,7 +286,8 @@ public final class KafkaChecker {
                         "lost-write",
                         key,
                         message + " at offset " + offsets.iterator().next()
-                                + " was polled by nobody, though offset " + log.highest + " was",
+                                + " was in no acknowledged poll, though offset " + log.highest
+                                + " was",
                         log.offsets.get(offsets.iterator().next()).get(message),
                         log.highestBy.orElseThrow());
             }
@@ -220,17 +306,14 @@ public final class KafkaChecker {
     }
 
     /** A message known to be between two offsets of a key. */
-    private Optional<LogSessions.Skipped> skipped(Object key, long after, long before) {
-        Map.Entry<Long, Map<Object, LogOperation>> next = log(key).offsets.higherEntry(after);
+    private Optional<Told> skipped(Object key, long after, long before) {
+        Map.Entry<Long, Map<Object, Told>> next = log(key).offsets.higherEntry(after);
         return next == null || next.getKey() >= before
                 ? Optional.empty()
-                : next.getValue().entrySet().stream()
-                        .findFirst()
-                        .map(told -> new LogSessions.Skipped(
-                                told.getKey() + " at offset " + next.getKey(), told.getValue()));
+                : next.getValue().values().stream().findFirst();
     }
 
-    private void broken(String kind, Object key, String what, LogOperation... by) {
+    private void broken(String kind, Object key, String what, Told... by) {
         LogSessions.broken(report, kind, key, what, by);
     }
 }

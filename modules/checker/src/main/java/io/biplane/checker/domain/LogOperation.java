@@ -1,5 +1,6 @@
 package io.biplane.checker.domain;
 
+import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.model.ModelMismatchException;
@@ -16,8 +17,8 @@ import java.util.Optional;
  * @param operation where it comes from
  * @param assigns whether it says which keys are polled from then on
  * @param keys which
- * @param sends by key the messages it sent, in order; without offsets unless it is ok
- * @param polls by key the messages it was given, in order; none unless it is ok
+ * @param sends by key the messages it sent, in order, with the offsets that its completion tells
+ * @param polls by key the messages it was given, in order; also if it then did not end well
  */
 record LogOperation(
         Operation operation,
@@ -29,11 +30,33 @@ record LogOperation(
             "a list of [\"send\", key, message] and [\"poll\"], answered by"
                     + " [\"send\", key, [offset, message]] and [\"poll\", {key: [[offset, message], …]}]";
 
-    /** A message, where it is in its log if that is known, and by which step it came, from 0. */
-    record Message(Optional<Long> offset, Object value, int step) {
+    /**
+     * A message, where it is in its log if that is known, and by which step it came, from 0.
+     *
+     * @param basis the other operations without which it would not be known to be there
+     */
+    record Message(Optional<Long> offset, Object value, int step, List<Operation> basis) {
+        Message(Optional<Long> offset, Object value, int step) {
+            this(offset, value, step, List.of());
+        }
+
         @Override
         public String toString() {
             return offset.map(at -> value + " at offset " + at).orElse(String.valueOf(value));
+        }
+    }
+
+    /** A message as an operation tells of it. */
+    record Told(Message message, LogOperation by) {
+        long offset() {
+            return message.offset().orElseThrow();
+        }
+
+        /** That operation, and those that the offset rests on. */
+        List<Operation> witnesses() {
+            List<Operation> all = new ArrayList<>(List.of(by.operation));
+            all.addAll(message.basis());
+            return all;
         }
     }
 
@@ -59,10 +82,26 @@ record LogOperation(
         if (!assigns && !f.equals("send") && !f.equals("poll") && !f.equals("txn")) {
             return Optional.empty();
         }
-        Object value = operation.isOk() ? operation.output() : operation.input();
-        if (assigns && operation.isOk() && value instanceof Nil) {
-            value = operation.input();
+        Object answer =
+                operation.outcome() == EventType.INFO ? operation.partial() : operation.output();
+        if (operation.isOk() && !(assigns && answer instanceof Nil)) {
+            return Optional.of(parse(operation, assigns, answer, true));
         }
+        LogOperation asked = parse(operation, assigns, operation.input(), false);
+        if (assigns || !(answer instanceof List<?>) || answer.equals(operation.input())) {
+            return Optional.of(asked);
+        }
+        try {
+            return Optional.of(parse(operation, false, answer, true));
+        } catch (ModelMismatchException noAnswer) {
+            // What did not end well owes none; its value may be anything.
+            return Optional.of(asked);
+        }
+    }
+
+    private static LogOperation parse(
+            Operation operation, boolean assigns, Object value, boolean isAnswer)
+            throws ModelMismatchException {
         if (!(value instanceof List<?> items)) {
             throw mismatch(operation, assigns ? "a list of keys" : SHAPE);
         }
@@ -76,15 +115,15 @@ record LogOperation(
             if (assigns) {
                 parsed.keys.add(key(items.get(i)));
             } else if (items.get(i) instanceof List<?> step && !step.isEmpty()) {
-                parsed.add(step, i);
+                parsed.add(step, i, isAnswer);
             } else {
                 throw mismatch(operation, SHAPE);
             }
         }
-        if (!assigns && operation.isOk() && operation.input() instanceof List<?> asked) {
+        if (!assigns && isAnswer && operation.input() instanceof List<?> asked) {
             parsed.checkAnswers(asked);
         }
-        return Optional.of(parsed);
+        return parsed;
     }
 
     /** An answer has the sends that were asked for. */
@@ -109,17 +148,16 @@ record LogOperation(
         return name instanceof Long number ? number.toString() : name;
     }
 
-    private void add(List<?> step, int number) throws ModelMismatchException {
+    private void add(List<?> step, int number, boolean isAnswer) throws ModelMismatchException {
         if (step.get(0).equals("send") && step.size() == 3) {
-            Optional<Message> placed =
-                    operation.isOk() ? message(step.get(2), number) : Optional.empty();
+            Optional<Message> placed = isAnswer ? message(step.get(2), number) : Optional.empty();
             add(
                     sends,
                     step.get(1),
                     placed.orElse(new Message(Optional.empty(), step.get(2), number)));
         } else if (step.get(0).equals("poll") && step.size() <= 2) {
             boolean hasAnswer = step.size() == 2 && !(step.get(1) instanceof Nil);
-            if (operation.isOk() && hasAnswer) {
+            if (isAnswer && hasAnswer) {
                 addPolls(step.get(1), number);
             }
         } else {

@@ -1,41 +1,36 @@
 package io.biplane.checker.domain;
 
 import io.biplane.checker.domain.LogOperation.Message;
+import io.biplane.checker.domain.LogOperation.Told;
 import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.Operation;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What each process may rely on in logs: what it polls goes on where it had stopped, what it sends
  * comes after what it had sent. Within one operation as from one to the next.
  */
 final class LogSessions {
-    /** A message in words, and the operation that tells its offset. */
-    record Skipped(String words, LogOperation by) {}
-
     /** A message known to be between two offsets. */
     interface Between {
-        Optional<Skipped> find(Object key, long after, long before);
+        Optional<Told> find(Object key, long after, long before);
     }
 
     private final Report report;
     private final Between between;
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
 
-    /** Where a process stands in a log, and by which operation. */
-    private record Position(long offset, LogOperation by) {}
-
     /** A process; mutable. */
     private static final class Session {
-        private final Map<Object, Position> polled = new LinkedHashMap<>();
-        private final Map<Object, Position> sent = new LinkedHashMap<>();
+        private final Map<Object, Told> polled = new LinkedHashMap<>();
+        private final Map<Object, Told> sent = new LinkedHashMap<>();
         private boolean isSubscribed;
     }
 
@@ -75,7 +70,7 @@ final class LogSessions {
     }
 
     private void poll(Session session, LogOperation poll, Object key, List<Message> messages) {
-        Optional<Position> before = Optional.ofNullable(session.polled.get(key));
+        Optional<Told> before = Optional.ofNullable(session.polled.get(key));
         int step = -1;
         for (Message message : messages) {
             // Its keys may have changed hands since the last step.
@@ -85,11 +80,11 @@ final class LogSessions {
                 before = Optional.empty();
                 continue;
             }
-            long offset = message.offset().get();
+            Told now = new Told(message, poll);
             if (before.isPresent() && !isPassedOn) {
-                polled(before.get(), poll, key, offset);
+                polled(before.get(), now, key);
             }
-            before = Optional.of(new Position(offset, poll));
+            before = Optional.of(now);
         }
         if (before.isPresent()) {
             session.polled.put(key, before.get());
@@ -98,28 +93,29 @@ final class LogSessions {
         }
     }
 
-    private void polled(Position before, LogOperation poll, Object key, long offset) {
-        String prefix = before.by == poll ? "int-" : "";
-        if (offset <= before.offset) {
+    private void polled(Told before, Told poll, Object key) {
+        long offset = poll.offset();
+        String prefix = before.by() == poll.by() ? "int-" : "";
+        if (offset <= before.offset()) {
             broken(
                     report,
                     prefix + "nonmonotonic-poll",
                     key,
-                    "offset " + offset + " after offset " + before.offset,
-                    before.by,
+                    "offset " + offset + " after offset " + before.offset(),
+                    before,
                     poll);
             return;
         }
-        between.find(key, before.offset, offset)
+        between.find(key, before.offset(), offset)
                 .ifPresent(skipped -> broken(
                         report,
                         prefix + "poll-skip",
                         key,
-                        "offset " + offset + " after offset " + before.offset + ", without "
-                                + skipped.words,
-                        before.by,
+                        "offset " + offset + " after offset " + before.offset() + ", without "
+                                + skipped.message(),
+                        before,
                         poll,
-                        skipped.by));
+                        skipped));
     }
 
     private void send(Session session, LogOperation send, Object key, List<Message> messages) {
@@ -128,33 +124,35 @@ final class LogSessions {
                 continue;
             }
             long offset = message.offset().get();
-            Position before = session.sent.get(key);
-            if (before != null && offset <= before.offset) {
+            Told before = session.sent.get(key);
+            if (before != null && offset <= before.offset()) {
                 broken(
                         report,
-                        before.by == send ? "int-nonmonotonic-send" : "nonmonotonic-send",
+                        before.by() == send ? "int-nonmonotonic-send" : "nonmonotonic-send",
                         key,
                         message.value() + " got offset " + offset + " after offset "
-                                + before.offset,
-                        before.by,
-                        send);
+                                + before.offset(),
+                        before,
+                        new Told(message, send));
             }
-            session.sent.put(key, new Position(offset, send));
+            session.sent.put(key, new Told(message, send));
         }
     }
 
-    static void broken(Report report, String kind, Object key, String what, LogOperation... by) {
-        Set<Operation> operations = new LinkedHashSet<>();
-        List<String> lines = new ArrayList<>();
-        for (LogOperation operation : by) {
-            if (operations.add(operation.operation())) {
-                lines.add(operation.operation().describe());
-            }
+    static void broken(Report report, String kind, Object key, String what, Told... by) {
+        // By id: the hash of a long poll takes as long as it is.
+        Map<Integer, Operation> witnesses = new LinkedHashMap<>();
+        for (Told told : by) {
+            told.witnesses().forEach(operation -> witnesses.putIfAbsent(operation.id(), operation));
         }
+        List<Operation> operations = List.copyOf(witnesses.values());
         report.broken(
                 kind,
                 "key " + key,
-                what + ":\n" + String.join("\n", lines),
-                List.copyOf(operations));
+                () -> what + ":\n"
+                        + operations.stream()
+                                .map(Operation::describe)
+                                .collect(Collectors.joining("\n")),
+                operations);
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Operation;
 import io.biplane.checker.verdict.Verdict;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +20,24 @@ import java.util.stream.Stream;
  * Jepsen's workload of that name.
  */
 public final class LongForkChecker {
+    /** Up to so many keys, all pairs of them cost less than all reads that share one. */
+    private static final int PAIRED_KEYS_MAX = 32;
+
     private LongForkChecker() {}
+
+    /** The reads of the same keys; mutable, and equal to itself alone. */
+    private static final class Group {
+        private final Set<Object> keys;
+        private final List<View> views = new ArrayList<>();
+
+        Group(Set<Object> keys) {
+            this.keys = keys;
+        }
+
+        boolean isSmall() {
+            return keys.size() <= PAIRED_KEYS_MAX;
+        }
+    }
 
     /** What a read of a group of keys saw: the keys that were there. */
     private record View(Operation read, Set<Object> there) {
@@ -33,7 +51,9 @@ public final class LongForkChecker {
     /** Checks all ok reads, group by group of keys. */
     public static Verdict check(List<Operation> operations) {
         Report report = new Report("long-fork");
-        Map<Set<Object>, List<View>> groups = new LinkedHashMap<>();
+        // By the sorted numbers of their keys: hashes of sets are sums, and fall together.
+        Map<List<Integer>, Group> groups = new LinkedHashMap<>();
+        Map<Object, Integer> numbers = new LinkedHashMap<>();
         Map<Object, Object> values = new LinkedHashMap<>();
         for (Operation operation : operations) {
             if (!operation.isOk() || !operation.f().equals("read")) {
@@ -58,29 +78,81 @@ public final class LongForkChecker {
                     }
                 }
             }
-            groups.computeIfAbsent(keys, name -> new ArrayList<>()).add(new View(operation, there));
+            List<Integer> name = keys.stream()
+                    .map(key -> numbers.computeIfAbsent(key, first -> numbers.size()))
+                    .sorted()
+                    .toList();
+            groups.computeIfAbsent(name, first -> new Group(keys))
+                    .views
+                    .add(new View(operation, there));
         }
-        groups.forEach((keys, views) -> judge(keys, views, report));
-        judgeOverlaps(groups, report);
+        groups.values().forEach(group -> judge(group.keys, group.views, report));
+        judgeSmall(groups.values().stream().filter(Group::isSmall).toList(), report);
+        judgeOverlaps(List.copyOf(groups.values()), report);
         return report.verdict("reads");
     }
 
-    /** Groups that share keys are held against each other on those, until a fork is found. */
-    private static void judgeOverlaps(Map<Set<Object>, List<View>> groups, Report report) {
-        Map<Object, List<Set<Object>>> earlier = new LinkedHashMap<>();
-        for (Set<Object> keys : groups.keySet()) {
-            Map<Set<Object>, Set<Object>> shared = new LinkedHashMap<>();
-            for (Object key : keys) {
-                List<Set<Object>> others = earlier.computeIfAbsent(key, first -> new ArrayList<>());
+    /** A fork is a read that saw a and not b, and one that saw b and not a. Finds the first. */
+    private static void judgeSmall(List<Group> groups, Report report) {
+        Map<Object, Integer> uses = new LinkedHashMap<>();
+        groups.forEach(group -> group.keys.forEach(key -> uses.merge(key, 1, Integer::sum)));
+        Map<Object, Map<Object, View>> bySeenAndMissed = new LinkedHashMap<>();
+        for (Group group : groups) {
+            List<Object> shared =
+                    group.keys.stream().filter(key -> uses.get(key) > 1).toList();
+            for (View view : group.views) {
+                for (Object missed : shared) {
+                    if (!view.there.contains(missed) && !report.isBroken()) {
+                        judgeMissed(view, missed, shared, bySeenAndMissed, report);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void judgeMissed(
+            View view,
+            Object missed,
+            List<Object> keys,
+            Map<Object, Map<Object, View>> bySeenAndMissed,
+            Report report) {
+        Map<Object, View> contrary =
+                bySeenAndMissed.computeIfAbsent(missed, key -> new LinkedHashMap<>());
+        for (Object seen : keys) {
+            if (!view.there.contains(seen)) {
+                continue;
+            }
+            View other = contrary.get(seen);
+            if (other != null) {
+                Set<Object> both = new LinkedHashSet<>(List.of(missed, seen));
+                judge(both, List.of(other.of(both), view.of(both)), report);
+                return;
+            }
+            bySeenAndMissed
+                    .computeIfAbsent(seen, key -> new LinkedHashMap<>())
+                    .putIfAbsent(missed, view);
+        }
+    }
+
+    /** A large group is held against each that shares keys with it, until a fork is found. */
+    private static void judgeOverlaps(List<Group> groups, Report report) {
+        Map<Object, List<Group>> earlier = new LinkedHashMap<>();
+        // The large ones first, so that a small one meets them all.
+        for (Group group :
+                groups.stream().sorted(Comparator.comparing(Group::isSmall)).toList()) {
+            Map<Group, Set<Object>> shared = new LinkedHashMap<>();
+            for (Object key : group.keys) {
+                List<Group> others = earlier.computeIfAbsent(key, first -> new ArrayList<>());
                 others.forEach(
                         other -> shared.computeIfAbsent(other, first -> new LinkedHashSet<>())
                                 .add(key));
-                others.add(keys);
+                if (!group.isSmall()) {
+                    others.add(group);
+                }
             }
             shared.forEach((other, common) -> {
                 if (common.size() > 1 && !report.isBroken()) {
-                    List<View> both = Stream.concat(
-                                    groups.get(other).stream(), groups.get(keys).stream())
+                    List<View> both = Stream.concat(other.views.stream(), group.views.stream())
                             .map(view -> view.of(common))
                             .toList();
                     judge(common, both, report);

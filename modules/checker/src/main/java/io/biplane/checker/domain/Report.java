@@ -7,6 +7,7 @@ import io.biplane.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** What a checker of this package has found so far; mutable, lives for one check. */
 final class Report {
@@ -43,6 +44,16 @@ final class Report {
 
     void broken(String kind, String subject, String explanation, List<Operation> operations) {
         broken(kind, subject, explanation, operations, operations);
+    }
+
+    /** For faults of which a long operation can have as many as it has items. */
+    void broken(
+            String kind, String subject, Supplier<String> explanation, List<Operation> operations) {
+        broken(
+                kind,
+                subject,
+                anomalies.size() < ANOMALIES_MAX ? explanation.get() : "",
+                operations);
     }
 
     /** @param needed all without which it would not show, also those that are not told */

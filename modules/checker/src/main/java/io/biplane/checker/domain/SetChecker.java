@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A set that only grows: {@code add e}, and {@code read} gives all elements. An element is known
@@ -144,10 +145,10 @@ public final class SetChecker {
         for (Object name : seen(read)) {
             Element element = element(elements, name);
             if (!met.add(name)) {
-                String text = read.describe() + "\nshows " + name + " twice";
+                Supplier<String> text = () -> read.describe() + "\nshows " + name + " twice";
                 report.broken("duplicate", "element " + name, text, List.of(read));
             } else if (element.firstAdd.isEmpty()) {
-                String text =
+                Supplier<String> text = () ->
                         read.describe() + "\nshows " + Visible.value(name) + ", which nobody added";
                 report.broken("unexpected", "element " + name, text, List.of(read));
             } else if (read.span().returnIndex() < element.added) {
@@ -156,7 +157,8 @@ public final class SetChecker {
                 report.broken(
                         "unexpected",
                         "element " + name,
-                        read.describe() + "\nshows " + name + ", which " + why + add.describe(),
+                        () -> read.describe() + "\nshows " + name + ", which " + why
+                                + add.describe(),
                         List.of(add, read));
             } else {
                 element.seenBy(read);
@@ -234,7 +236,7 @@ public final class SetChecker {
         report.broken(
                 isStale ? "stale" : "lost",
                 "element " + element.getKey(),
-                read.describe() + "\nlacks " + element.getKey() + ", known since "
+                () -> read.describe() + "\nlacks " + element.getKey() + ", known since "
                         + witness.describe()
                         + (isStale
                                 ? ",\nthough it was seen after this read began"
@@ -259,7 +261,9 @@ public final class SetChecker {
         for (Map.Entry<Object, Element> element : elements.entrySet()) {
             Optional<Operation> add = element.getValue().acknowledged;
             stays |= add.isPresent() && shown.contains(element.getKey());
-            if (isKnownBefore(element.getValue(), last) && !shown.contains(element.getKey())) {
+            if (!report.isBroken()
+                    && isKnownBefore(element.getValue(), last)
+                    && !shown.contains(element.getKey())) {
                 report.undecided("the last read to begin, " + last.describe() + ", lacks "
                         + element.getKey() + "; only one that ran beside it shows that");
             }

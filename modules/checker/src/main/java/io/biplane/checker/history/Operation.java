@@ -11,9 +11,18 @@ package io.biplane.checker.history;
  * @param outcome {@code OK}, {@code FAIL} or {@code INFO}; an operation without completion is
  *     {@code INFO}
  * @param span when
+ * @param partial what an {@code INFO} completion tells beyond the invocation, as how far it had
+ *     come; else {@link Nil}
  */
 public record Operation(
-        int id, long process, String f, Object input, Object output, EventType outcome, Span span) {
+        int id,
+        long process,
+        String f,
+        Object input,
+        Object output,
+        EventType outcome,
+        Span span,
+        Object partial) {
     /** Name of the read with which the history of a run's load ends. */
     public static final String FINAL_READ = "read-final";
 
@@ -55,7 +64,7 @@ public record Operation(
     /** The same invocation without any completion: nobody knows what came of it. */
     public Operation forgotten() {
         Span open = new Span(span.invokeIndex, Span.NEVER, span.invokedAtNanos, Span.NEVER);
-        return new Operation(id, process, f, input, Nil.NIL, EventType.INFO, open);
+        return new Operation(id, process, f, input, Nil.NIL, EventType.INFO, open, Nil.NIL);
     }
 
     /** One line for people: {@code process 3 read [7] -> [7, 12] (ok, 1.5ms to 2ms)}. */
@@ -64,10 +73,12 @@ public record Operation(
                 new StringBuilder("process ").append(process).append(' ').append(f);
         boolean asksPlainly = input instanceof Nil;
         if (!asksPlainly) {
-            text.append(' ').append(Visible.value(input));
+            text.append(' ').append(Visible.brief(input));
         }
         if (isOk() && (asksPlainly || !output.equals(input))) {
-            text.append(" -> ").append(Visible.value(output));
+            text.append(" -> ").append(Visible.brief(output));
+        } else if (!(partial instanceof Nil)) {
+            text.append(" -> ").append(Visible.brief(partial));
         }
         text.append(" (").append(outcome.word()).append(", ").append(time(span.invokedAtNanos));
         if (span.returnedAtNanos == Span.NEVER) {

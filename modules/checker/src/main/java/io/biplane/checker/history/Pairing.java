@@ -102,18 +102,18 @@ public final class Pairing implements EventSink {
     public List<Operation> operations() {
         List<Operation> all = new ArrayList<>(operations);
         for (Open begun : open.values()) {
-            all.set(begun.id, unknown(begun, Operation.Span.NEVER));
+            all.set(begun.id, unknown(begun, Operation.Span.NEVER, Nil.NIL));
         }
         return all;
     }
 
     private static Operation completed(Open begun, Event event) {
-        if (event.type() == EventType.INFO) {
-            return unknown(begun, event.atNanos());
-        }
         Event invocation = begun.invocation;
         // Most completions repeat their invocation's value: once is enough.
         boolean isRepeated = event.value().equals(invocation.value());
+        if (event.type() == EventType.INFO) {
+            return unknown(begun, event.atNanos(), isRepeated ? Nil.NIL : event.value());
+        }
         return new Operation(
                 begun.id,
                 invocation.process(),
@@ -122,10 +122,11 @@ public final class Pairing implements EventSink {
                 isRepeated ? invocation.value() : event.value(),
                 event.type(),
                 new Operation.Span(
-                        invocation.index(), event.index(), invocation.atNanos(), event.atNanos()));
+                        invocation.index(), event.index(), invocation.atNanos(), event.atNanos()),
+                Nil.NIL);
     }
 
-    private static Operation unknown(Open begun, long atNanos) {
+    private static Operation unknown(Open begun, long atNanos, Object partial) {
         Event invocation = begun.invocation;
         return new Operation(
                 begun.id,
@@ -135,6 +136,7 @@ public final class Pairing implements EventSink {
                 Nil.NIL,
                 EventType.INFO,
                 new Operation.Span(
-                        invocation.index(), Operation.Span.NEVER, invocation.atNanos(), atNanos));
+                        invocation.index(), Operation.Span.NEVER, invocation.atNanos(), atNanos),
+                partial);
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.checker.history;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,9 @@ import java.util.stream.Collectors;
  */
 public final class Visible {
     private static final Pattern NO_TEXT = Pattern.compile("|-?\\d+(\\.\\d+)?|true|false|nil|null");
+
+    /** Our choice: about a screen. */
+    private static final int BRIEF_ITEMS_MAX = 200;
 
     private Visible() {}
 
@@ -28,17 +32,39 @@ public final class Visible {
 
     /** A value of a history; a text that would read as something else stands in quotes. */
     public static String value(Object value) {
+        return value(value, Integer.MAX_VALUE);
+    }
+
+    /** The same, but of a list or an object with more than 200 items only both ends. */
+    public static String brief(Object value) {
+        return value(value, BRIEF_ITEMS_MAX);
+    }
+
+    private static String value(Object value, int itemsMax) {
         if (value instanceof List<?> list) {
-            return list.stream().map(Visible::value).collect(Collectors.joining(", ", "[", "]"));
+            return "[" + items(list, itemsMax, item -> value(item, itemsMax)) + "]";
         }
         if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(entry -> entry.getKey() + "=" + value(entry.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
+            return "{"
+                    + items(
+                            List.copyOf(map.entrySet()),
+                            itemsMax,
+                            entry -> entry.getKey() + "=" + value(entry.getValue(), itemsMax))
+                    + "}";
         }
         return value instanceof String text && NO_TEXT.matcher(text).matches()
                 ? '"' + text + '"'
                 : String.valueOf(value);
+    }
+
+    private static <T> String items(List<T> items, int itemsMax, Function<T, String> words) {
+        if (items.size() <= itemsMax) {
+            return items.stream().map(words).collect(Collectors.joining(", "));
+        }
+        int each = itemsMax / 4;
+        return items(items.subList(0, each), itemsMax, words)
+                + ", (" + (items.size() - 2 * each) + " more), "
+                + items(items.subList(items.size() - each, items.size()), itemsMax, words);
     }
 
     /** Whether a character (or half of a pair that stands alone) has to be spelled out. */

@@ -144,7 +144,8 @@ public final class MultiRegisterModel implements Model<Registers> {
                         steps,
                         unknown.output(),
                         unknown.outcome(),
-                        unknown.span())));
+                        unknown.span(),
+                        Nil.NIL)));
         return byPart;
     }
 

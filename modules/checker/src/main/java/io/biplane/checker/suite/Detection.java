@@ -46,7 +46,16 @@ public final class Detection {
             return ofWholeReads("bank", operations);
         }
         boolean isLog = names.contains("send") || names.contains("poll");
-        if (isLog && isAmong(names, "send", "poll", "txn", "assign", "subscribe", "crash")) {
+        if (isLog
+                && isAmong(
+                        names,
+                        "send",
+                        "poll",
+                        "txn",
+                        "assign",
+                        "subscribe",
+                        "crash",
+                        "debug-topic-partitions")) {
             return Optional.of("kafka");
         }
         boolean appends = names.contains("append") || names.contains("get-and-append");

@@ -187,7 +187,7 @@ class DomainCheckersTest {
 
     private static Operation operation(Operation.Span span) {
         return new Operation(
-                (int) span.invokeIndex(), 0, "x", Nil.NIL, Nil.NIL, EventType.OK, span);
+                (int) span.invokeIndex(), 0, "x", Nil.NIL, Nil.NIL, EventType.OK, span, Nil.NIL);
     }
 
     @Test

@@ -32,6 +32,12 @@ class KafkaCheckerTest {
             + " / 0 send [[\"send\",7,\"b\"]] [[\"send\",7,[1,\"b\"]]] 2 3 ok"
             + " / 0 send [[\"send\",7,\"c\"]] [[\"send\",7,[3,\"c\"]]] 4 5 ok / ";
 
+    /** Sends to logs 7 and 8 with unknown outcome, another to 8, and begins a poll of 7. */
+    private static final String TORN = "0 txn [[\"send\",7,1],[\"send\",8,2]]"
+            + " [[\"send\",7,[0,1]],[\"send\",8,[0,2]]] 0 1 info"
+            + " / 1 send [[\"send\",8,3]] [[\"send\",8,[1,3]]] 2 3 ok"
+            + " / 2 poll [[\"poll\"]] [[\"poll\",{\"7\":";
+
     private static final String POLL = "1 poll [[\"poll\"]] [[\"poll\",{\"7\":[%s]}]] %d %d ok";
 
     /** A poll is what it gave: offset and message; {@code !} before it is by another process. */
@@ -88,6 +94,21 @@ class KafkaCheckerTest {
                 SENT + "1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[1,\"b\"]]}]] 6 7 ok"
                         + " / 1 txn [[\"send\",8,1]] [[\"send\",8,1]] 8 9 fail"
                         + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,\"a\"]]}]] 10 11 ok | nonmonotonic-poll",
+                // One message shows that it committed, so the other is missed.
+                TORN + "[[0,1]],\"8\":[[1,3]]}]] 4 5 ok | lost-write",
+                TORN + "[],\"8\":[[1,3]]}]] 4 5 ok | -",
+                // Offsets that only another operation tells.
+                "0 send [[\"send\",7,1]] [[\"send\",7,[null,1]]] 0 1 ok"
+                        + " / 0 send [[\"send\",7,2]] [[\"send\",7,[null,2]]] 2 3 ok"
+                        + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,2],[1,1]]}]] 4 5 ok | nonmonotonic-send",
+                SENT + "1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[null,\"b\"],[null,\"a\"]]}]] 6 7 ok"
+                        + " | int-nonmonotonic-poll",
+                // What a failed poll was given must fit, but nobody else need see it.
+                SENT
+                        + "1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,\"z\"]]}]] 6 7 fail | inconsistent-offsets",
+                SENT
+                        + "2 poll [[\"poll\"]] [[\"poll\",{\"7\":[[2,\"z\"]]}]] 6 7 info / 1 poll [[\"poll\"]]"
+                        + " [[\"poll\",{\"7\":[[0,\"a\"],[1,\"b\"],[3,\"c\"]]}]] 8 9 ok | -",
                 // Of unknown outcome: its message may be there; where its sender stands is not
                 // known.
                 "0 send [[\"send\",7,1]] [[\"send\",7,1]] 0 1 info"
@@ -206,7 +227,7 @@ class KafkaCheckerTest {
                 int luck = dice.below(100);
                 EventType type =
                         luck < 85 ? EventType.OK : luck < 93 ? EventType.INFO : EventType.FAIL;
-                Object value = type == EventType.OK && !assigns(invocation.f())
+                Object value = (type == EventType.OK || dice.chance(60)) && !assigns(invocation.f())
                         ? answer(dice, (List<?>) invocation.value(), 2 * p, next[0], stands, faults)
                         : invocation.value();
                 events.add(event(events.size(), p, type, invocation.f(), value));

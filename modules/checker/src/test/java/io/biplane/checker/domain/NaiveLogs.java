@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Kafka's faults a second time: each as its sentence says it, by looking at all pairs of messages.
@@ -16,7 +17,15 @@ import java.util.TreeSet;
 final class NaiveLogs {
     /** A message that an operation sent or was given; offset -1 is none, step counts from 0. */
     private record Seen(
-            Operation by, int step, boolean isPoll, Object key, long offset, Object value) {}
+            Operation by, int step, boolean isPoll, Object key, long offset, Object value) {
+        boolean isOf(Seen other) {
+            return key.equals(other.key) && value.equals(other.value);
+        }
+
+        Seen at(long other) {
+            return new Seen(by, step, isPoll, key, other, value);
+        }
+    }
 
     private final List<Operation> operations;
     private final List<Seen> all = new ArrayList<>();
@@ -29,7 +38,10 @@ final class NaiveLogs {
     static TreeSet<String> broken(List<Operation> operations) {
         NaiveLogs logs = new NaiveLogs(operations);
         operations.forEach(logs::collect);
+        logs.doubt();
         logs.places();
+        logs.all.removeIf(seen -> seen.isPoll && !seen.by.isOk());
+        logs.locate();
         logs.origins();
         logs.lost();
         logs.sessions();
@@ -40,16 +52,19 @@ final class NaiveLogs {
         if (operation.f().equals("assign") || operation.f().equals("subscribe")) {
             return;
         }
-        Object told = operation.isOk() ? operation.output() : operation.input();
+        Object told = Stream.of(operation.partial(), operation.output(), operation.input())
+                .filter(List.class::isInstance)
+                .findFirst()
+                .orElseThrow();
         int number = 0;
         for (Object item : (List<?>) told) {
             List<?> step = (List<?>) item;
             if (step.get(0).equals("send")) {
-                boolean isPlaced = operation.isOk() && step.get(2) instanceof List<?>;
+                boolean isPlaced = step.get(2) instanceof List<?>;
                 Object value = isPlaced ? ((List<?>) step.get(2)).get(1) : step.get(2);
                 Object offset = isPlaced ? ((List<?>) step.get(2)).get(0) : Nil.NIL;
                 see(operation, number, false, step.get(1), offset, value);
-            } else if (operation.isOk()) {
+            } else if (step.size() > 1) {
                 int at = number;
                 ((Map<?, ?>) step.get(1))
                         .forEach((key, messages) -> ((List<?>) messages)
@@ -69,6 +84,35 @@ final class NaiveLogs {
             Operation by, int step, boolean isPoll, Object key, Object offset, Object value) {
         long at = offset instanceof Long number ? number : -1;
         all.add(new Seen(by, step, isPoll, String.valueOf(key), at, value));
+    }
+
+    /** The offset of a send counts if it is known to have committed. */
+    private void doubt() {
+        List<Seen> before = List.copyOf(all);
+        all.replaceAll(sent -> {
+            boolean isShown = sent.by.isPossible()
+                    && before.stream()
+                            .filter(beside -> !beside.isPoll && beside.by == sent.by)
+                            .anyMatch(beside -> before.stream()
+                                    .anyMatch(poll ->
+                                            poll.isPoll && poll.by.isOk() && poll.isOf(beside)));
+            return sent.isPoll || sent.by.isOk() || isShown ? sent : sent.at(-1);
+        });
+    }
+
+    /** Who does not tell an offset means the one on which all others agree. */
+    private void locate() {
+        List<Seen> before = List.copyOf(all);
+        all.replaceAll(seen -> {
+            List<Long> told = before.stream()
+                    .filter(other -> other.isOf(seen) && other.offset >= 0)
+                    .map(Seen::offset)
+                    .distinct()
+                    .toList();
+            return seen.offset < 0 && seen.by.isOk() && told.size() == 1
+                    ? seen.at(told.get(0))
+                    : seen;
+        });
     }
 
     private void places() {
@@ -116,7 +160,7 @@ final class NaiveLogs {
             boolean isPassed = all.stream()
                     .anyMatch(seen ->
                             seen.isPoll && seen.key.equals(sent.key) && seen.offset > sent.offset);
-            if (!sent.isPoll && sent.by.isOk() && sent.offset >= 0 && isPassed && !isPolled) {
+            if (!sent.isPoll && sent.offset >= 0 && isPassed && !isPolled) {
                 broken.add("lost-write key " + sent.key);
             }
         }
@@ -192,7 +236,6 @@ final class NaiveLogs {
     private void follow(String inside, Seen one, Seen other) {
         boolean isPassed = all.stream()
                 .anyMatch(seen -> seen.key.equals(one.key)
-                        && seen.by.isOk()
                         && seen.offset > one.offset
                         && seen.offset < other.offset);
         if (other.offset <= one.offset) {

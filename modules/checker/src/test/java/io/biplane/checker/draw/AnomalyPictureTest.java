@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.checker.history.EventType;
 import io.biplane.checker.history.HistoryReader;
+import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.history.Operations;
 import io.biplane.checker.isolation.IsolationChecker;
@@ -103,7 +104,14 @@ class AnomalyPictureTest {
     @Test
     void text_that_no_picture_can_hold_is_spelled_out() throws Exception {
         Operation operation = new Operation(
-                0, 1, "write", "a\u0000b\ud800", "", EventType.OK, new Operation.Span(0, 1, 0, 1));
+                0,
+                1,
+                "write",
+                "a\u0000b\ud800",
+                "",
+                EventType.OK,
+                new Operation.Span(0, 1, 0, 1),
+                Nil.NIL);
         Anomaly anomaly = new Anomaly("bad", "", "x\u0007y", List.of(operation), 1);
         assertThat(parsed(AnomalyPicture.svg(anomaly)).getDocumentElement().getTextContent())
                 .contains("a\\u0000b\\ud800", "x\\u0007y");

@@ -46,7 +46,8 @@ class VisibleTest {
                 hostile,
                 List.of(hostile),
                 EventType.OK,
-                new Operation.Span(0, 1, 0, 1));
+                new Operation.Span(0, 1, 0, 1),
+                Nil.NIL);
         Anomaly anomaly = new Anomaly("kind", hostile, hostile, List.of(operation), 1);
         Verdict verdict = Verdict.invalid("c", hostile, List.of(anomaly), new TreeMap<>());
         for (String text : List.of(VerdictJson.text(verdict), AnomalyPicture.svg(anomaly))) {

@@ -3,6 +3,7 @@ package io.biplane.checker.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.checker.history.EventType;
+import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.isolation.Examples.Example;
 import io.biplane.checker.order.VersionOrders;
@@ -131,7 +132,8 @@ class AnomalyExamplesTest {
                 steps(asked),
                 steps(answer),
                 EventType.OK,
-                new Operation.Span(0, 1, 0, 1));
+                new Operation.Span(0, 1, 0, 1),
+                Nil.NIL);
         Verdict verdict = IsolationChecker.check(
                 List.of(operation), TxnWorkload.LIST_APPEND, Level.READ_UNCOMMITTED);
         assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);

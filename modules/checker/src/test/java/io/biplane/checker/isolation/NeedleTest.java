@@ -131,7 +131,8 @@ class NeedleTest {
                     operation.input(),
                     operation.output(),
                     operation.outcome(),
-                    operation.span()));
+                    operation.span(),
+                    Nil.NIL));
         }
         return numbered;
     }
@@ -151,7 +152,8 @@ class NeedleTest {
                                 ? Operation.Span.NEVER
                                 : index.applyAsLong(span.returnIndex()),
                         span.invokedAtNanos(),
-                        span.returnedAtNanos()));
+                        span.returnedAtNanos()),
+                Nil.NIL);
     }
 
     private static Event event(int index, long process, EventType type, Object value) {

@@ -217,7 +217,8 @@ class AgainstBruteForceTest {
                         span.invokeIndex(),
                         Operation.Span.NEVER,
                         span.invokedAtNanos(),
-                        Operation.Span.NEVER));
+                        Operation.Span.NEVER),
+                Nil.NIL);
     }
 
     /** Values begin with their key. */

@@ -1,5 +1,6 @@
 package io.biplane.testbed.verdict;
 
+import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.isolation.IsolationChecker;
 import io.biplane.checker.isolation.Level;
@@ -119,7 +120,7 @@ public final class Isolation {
                                             ? outputs.getOrDefault(list, List.of())
                                             : operation.output(),
                                     operation.outcome(),
-                                    operation.span())));
+                                    operation.span(), Nil.NIL)));
         }
         return byList;
     }

@@ -316,7 +316,7 @@ public final class RecordsCheck {
                 new RowModel.Cell(key, written),
                 result,
                 asked.outcome(),
-                asked.span()));
+                asked.span(), Nil.NIL));
     }
 
     private Finding inOrder() {
