@@ -21,6 +21,9 @@ public final class LinearizabilityChecker {
     /** Failing parts that are explained; the others are counted. */
     private static final int ANOMALIES_MAX = 16;
 
+    /** Our choice: a bisection tries up to twenty prefixes, of which few are hard. */
+    private static final int PREFIX_SHARES = 250;
+
     private LinearizabilityChecker() {}
 
     /**
@@ -119,8 +122,8 @@ public final class LinearizabilityChecker {
                     ? likely
                     : tries == 1 && fails == likely ? likely - 1 : (fits + fails) >>> 1;
             tries++;
-            Judge.Result result =
-                    judge.judge(Operations.prefix(operations, ends[next]), tally.left());
+            Judge.Result result = judge.judge(
+                    Operations.prefix(operations, ends[next]), tally.leftForPrefix(whole));
             tally.steps += result.steps();
             if (result.answer() == Judge.Answer.FAILS) {
                 fails = next;
@@ -160,6 +163,13 @@ public final class LinearizabilityChecker {
         /** The limits less the steps taken. */
         Limits left() {
             return new Limits(Math.max(1, limits.stepsMax() - steps), limits.memoryBytesMax());
+        }
+
+        /** The verdict is known by then: where it begins is worth a part of the limits. */
+        Limits leftForPrefix(Judge.Result whole) {
+            long worth = Math.max(limits.stepsMax() / PREFIX_SHARES, 2 * whole.steps());
+            return new Limits(
+                    Math.max(1, Math.min(left().stepsMax(), worth)), limits.memoryBytesMax());
         }
 
         void failed(Explanation.Failure<?> failure) {

@@ -211,10 +211,25 @@ class AgainstNaiveTest {
         });
     }
 
+    /** Reads of any of four keys; some also of so many others that they are compared as wholes. */
+    private static Questions overlappingViews() {
+        return plain("read", (f, input, drawn) -> {
+            List<Object> rows = new ArrayList<>();
+            long keys = drawn.chance(30) ? 40 : 4;
+            for (long key = 0; key < keys; key++) {
+                if (key >= 4 || drawn.chance(70)) {
+                    rows.add(List.of(key, key >= 4 || drawn.chance(50) ? Nil.NIL : (Object) 1L));
+                }
+            }
+            return rows;
+        });
+    }
+
     private static void forks(int histories, Dice dice) throws Exception {
         int valid = 0;
         for (int i = 0; i < histories; i++) {
-            List<Operation> operations = draw(dice, 2 + dice.below(5), views(true));
+            List<Operation> operations =
+                    draw(dice, 2 + dice.below(5), i % 2 == 0 ? views(true) : overlappingViews());
             Verdict verdict = LongForkChecker.check(operations);
             boolean isFork = Naive.isLongFork(operations);
             assertThat(verdict.validity() == Validity.INVALID)

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** What would be obeyed instead of shown is spelled out, everything else is left as it is. */
 class VisibleTest {
@@ -63,5 +64,17 @@ class VisibleTest {
         VisibleTest test = new VisibleTest();
         test.control_characters_are_spelled_out();
         test.no_control_character_leaves_in_a_verdict_or_a_picture();
+    }
+
+    @Test
+    void of_a_long_list_both_ends_are_told() {
+        List<Integer> all = IntStream.range(0, 201).boxed().toList();
+
+        assertThat(Visible.brief(List.of(all)))
+                .startsWith("[[0, 1,")
+                .contains("49, (101 more), 151")
+                .endsWith("200]]");
+        assertThat(Visible.brief(all.subList(0, 200))).doesNotContain("more");
+        assertThat(Visible.value(all)).doesNotContain("more");
     }
 }

@@ -120,7 +120,8 @@ public final class Isolation {
                                             ? outputs.getOrDefault(list, List.of())
                                             : operation.output(),
                                     operation.outcome(),
-                                    operation.span(), Nil.NIL)));
+                                    operation.span(),
+                                    Nil.NIL)));
         }
         return byList;
     }

@@ -316,7 +316,8 @@ public final class RecordsCheck {
                 new RowModel.Cell(key, written),
                 result,
                 asked.outcome(),
-                asked.span(), Nil.NIL));
+                asked.span(),
+                Nil.NIL));
     }
 
     private Finding inOrder() {
