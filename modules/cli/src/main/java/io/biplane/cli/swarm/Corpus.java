@@ -7,9 +7,11 @@ import io.biplane.testbed.runner.swarm.SwarmRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +35,11 @@ record Corpus(Path path) {
     private static final Pattern LINE = Pattern.compile(
             "(\\d{1,18})\\t([^\\t]+)\\t([^\\t]+)(?:\\t(\\d{1,18}(?:,\\d{1,18})*))?");
 
+    private static final String UNKNOWN_BUILD = "unknown";
+
+    /** Seeds that are named in a sentence. */
+    private static final int NAMED_MAX = 8;
+
     /**
      * A seed to begin with.
      *
@@ -46,7 +54,26 @@ record Corpus(Path path) {
         }
 
         boolean isOf(SwarmRun run) {
-            return seed == run.seed() && file.equals(run.file()) && drawsOf.equals(run.drawsOf());
+            return seed == run.seed() && drawsOf.equals(run.drawsOf()) && isOfFile(run.file());
+        }
+
+        /** However its path is spelled. */
+        boolean isOfFile(String other) {
+            try {
+                return file.equals(other) || Files.isSameFile(Path.of(file), Path.of(other));
+            } catch (IOException | InvalidPathException gone) {
+                return false;
+            }
+        }
+
+        /** The same of another spelling. */
+        Entry of(String other) {
+            return new Entry(seed, buildId, flags, other, drawsOf);
+        }
+
+        String words() {
+            return "seed " + seed + " of " + file
+                    + (drawsOf.isEmpty() ? "" : " with the draws of other seeds");
         }
 
         String line() {
@@ -99,18 +126,35 @@ record Corpus(Path path) {
 
     /**
      * Replaces what it knew of the runs that held or were broken. With other draws or flags a seed
-     * is another run.
+     * is another run. Does not fail: the results of a swarm are worth more.
+     *
+     * @param tell takes a word on what is forgotten, on what stays undecided, and on a failure
      */
-    void update(List<SwarmRun> runs, String buildId, List<String> changes) throws IOException {
-        String flags = flags(changes);
+    void update(List<SwarmRun> runs, String buildId, List<String> changes, Consumer<String> tell) {
+        try {
+            replace(runs, buildId, flags(changes), tell);
+        } catch (CommandFailure | IOException failure) {
+            tell.accept(path + " is left as it was, without the seeds of this swarm: "
+                    + failure.getMessage());
+        }
+    }
+
+    private void replace(List<SwarmRun> runs, String buildId, String flags, Consumer<String> tell)
+            throws IOException {
         List<Entry> entries = new ArrayList<>(read());
+        List<String> held = new ArrayList<>();
+        List<String> undecided = new ArrayList<>();
         for (SwarmRun run : runs) {
-            if (run.verdict() == SwarmRun.Verdict.HELD
-                    || run.verdict() == SwarmRun.Verdict.BROKEN) {
-                entries.removeIf(entry -> entry.isOf(run) && entry.flags().equals(flags));
-            }
+            Predicate<Entry> isOwn = entry -> entry.flags().equals(flags) && entry.isOf(run);
+            Optional<String> known = entries.stream().filter(isOwn).findFirst().map(Entry::words);
             if (run.verdict() == SwarmRun.Verdict.BROKEN) {
+                entries.removeIf(isOwn);
                 entries.add(new Entry(run.seed(), buildId, flags, run.file(), run.drawsOf()));
+            } else if (run.verdict() == SwarmRun.Verdict.HELD) {
+                entries.removeIf(isOwn);
+                known.ifPresent(held::add);
+            } else {
+                known.ifPresent(undecided::add);
             }
         }
         // A name with a tab or a line's end in it would leave a file that no swarm can read.
@@ -119,28 +163,90 @@ record Corpus(Path path) {
         if (!text.isEmpty() || Files.exists(path)) {
             WholeFile.write(path, text);
         }
+        if (!held.isEmpty()) {
+            tell.accept("broken before, held now, and forgotten: " + some(held)
+                    + ". A file that has changed may only have drawn otherwise");
+        }
+        if (!undecided.isEmpty()) {
+            tell.accept("broken before, and neither held nor broken now: " + some(undecided)
+                    + ". It is run so again until its line is removed from " + path);
+        }
+    }
+
+    private static String some(List<String> seeds) {
+        int named = Math.min(NAMED_MAX, seeds.size());
+        return String.join(", ", seeds.subList(0, named))
+                + (named < seeds.size() ? " and " + (seeds.size() - named) + " more" : "");
+    }
+
+    /**
+     * By the number of a run, the draws with which a swarm begins it before all others.
+     *
+     * @param tell takes what there is to say of them
+     */
+    Map<Integer, List<Long>> first(
+            Orders orders,
+            List<String> changes,
+            boolean explores,
+            String buildId,
+            Consumer<String> tell)
+            throws IOException {
+        Set<String> files = new LinkedHashSet<>();
+        Set<Long> seeds = new TreeSet<>();
+        for (int number = 0; number < orders.count(); number++) {
+            files.add(orders.file(number).file());
+            seeds.add(orders.seed(number));
+        }
+        Collection<Entry> entries = toRun(List.copyOf(files), seeds, changes, explores, tell);
+        Map<String, Integer> numbers = orders.numbers();
+        Map<Integer, List<Long>> first = new TreeMap<>();
+        for (Entry broken : entries) {
+            first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
+        }
+        warningOfBuilds(entries, buildId).ifPresent(tell);
+        return first;
     }
 
     /**
      * The entries that a swarm runs first, one for each seed and file at most. Draws that broke a
      * file with other flags do not take the place of the seed's own.
      *
-     * @param names of the swarm's runs
+     * @param files of the swarm, as it spells them; so do the entries that are given
+     * @param seeds of the swarm
      * @param changes its flags that change files
      * @param explores whether seeds may have the draws of others
-     * @param tell takes a word on each known failure that another of its seed keeps from running
+     * @param tell takes a word on each known failure that flags, or another of its seed, keep from
+     *     running
      */
     Collection<Entry> toRun(
-            Set<String> names, List<String> changes, boolean explores, Consumer<String> tell)
+            List<String> files,
+            Set<Long> seeds,
+            List<String> changes,
+            boolean explores,
+            Consumer<String> tell)
             throws IOException {
         Map<String, Entry> chosen = new TreeMap<>();
-        for (Entry entry : read()) {
+        List<Entry> ofSwarm = read().stream()
+                .filter(entry -> seeds.contains(entry.seed())
+                        && (explores || entry.drawsOf().isEmpty()))
+                .flatMap(entry -> files.stream().filter(entry::isOfFile).map(entry::of))
+                .toList();
+        for (Entry entry : ofSwarm) {
             String name = Orders.name(entry.file(), entry.seed());
             boolean isOwn = entry.flags().equals(flags(changes));
-            if (!names.contains(name) || !entry.drawsOf().isEmpty() && !(isOwn && explores)) {
+            if (!isOwn && !entry.drawsOf().isEmpty()) {
+                tell.accept(entry.words() + " was broken with "
+                        + (entry.flags().isEmpty() ? "no flags" : entry.flags())
+                        + "; a swarm with other flags does not run it so");
                 continue;
             }
-            Entry before = isOwn ? chosen.put(name, entry) : chosen.putIfAbsent(name, entry);
+            // The action repeats seeds without their builds.
+            boolean isRepeated = entry.buildId().equals(UNKNOWN_BUILD)
+                    && chosen.containsKey(name)
+                    && chosen.get(name).drawsOf().equals(entry.drawsOf());
+            Entry before = isOwn && !isRepeated
+                    ? chosen.put(name, entry)
+                    : chosen.putIfAbsent(name, entry);
             if (isOwn
                     && before != null
                     && before.flags().equals(entry.flags())
@@ -157,7 +263,7 @@ record Corpus(Path path) {
         Set<String> others = new TreeSet<>();
         entries.forEach(entry -> others.add(entry.buildId()));
         // The action writes seeds down whose builds nobody knows.
-        others.removeAll(List.of(buildId, "unknown"));
+        others.removeAll(List.of(buildId, UNKNOWN_BUILD));
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +119,7 @@ final class SwarmRunner {
             List<String> missed = missed(swarm, floors, flags.isGate() ? isLate : isCut, watch);
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
-            corpus.update(swarm.runs(), buildId(), changes.ofFiles());
+            corpus.update(swarm.runs(), buildId(), changes.ofFiles(), environment::tell);
             SwarmTimings timings = new SwarmTimings(
                     environment.nanos().getAsLong() - startedAt,
                     cost.work(runs.size()),
@@ -220,34 +219,26 @@ final class SwarmRunner {
         Orders orders = new Orders(files, seeds.seeds());
         ToWorker.Order order = orders.order(
                 buildId(), changes.arguments(), flags.seedBudgetNanos(), flags.explores());
-        Map<String, Integer> numbers = orders.numbers();
         if (flags.resume().isEmpty()) {
-            return new Plan(orders, order, first(corpus, numbers), List.of(), Optional.empty());
+            return new Plan(orders, order, first(corpus, orders), List.of(), Optional.empty());
         }
         Path earlier = flags.resume().get();
         Journal journal = Journal.in(earlier);
         List<SwarmRun> known =
-                journal.read(order.id(), numbers.keySet(), environment::tell).stream()
+                journal.read(order.id(), orders.numbers().keySet(), environment::tell).stream()
                         .filter(orders::isWhole)
                         .toList();
         // With which run a class budget ends depends on the order.
         Map<Integer, List<Long>> first =
-                flags.classBudget() == ClassBudget.NONE ? first(corpus, numbers) : new TreeMap<>();
+                flags.classBudget() == ClassBudget.NONE ? first(corpus, orders) : new TreeMap<>();
         first.putAll(journal.first());
         // A link such as store/current is about to point elsewhere.
         return new Plan(orders, order, first, known, Optional.of(earlier.toRealPath()));
     }
 
-    private Map<Integer, List<Long>> first(Corpus corpus, Map<String, Integer> numbers)
-            throws IOException {
-        Map<Integer, List<Long>> first = new TreeMap<>();
-        Collection<Corpus.Entry> entries = corpus.toRun(
-                numbers.keySet(), changes.ofFiles(), flags.explores(), environment::tell);
-        for (Corpus.Entry broken : entries) {
-            first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
-        }
-        corpus.warningOfBuilds(entries, buildId()).ifPresent(environment::tell);
-        return first;
+    private Map<Integer, List<Long>> first(Corpus corpus, Orders orders) throws IOException {
+        return corpus.first(
+                orders, changes.ofFiles(), flags.explores(), buildId(), environment::tell);
     }
 
     /** Here, and wherever workers are; the result says who had which. */

@@ -17,6 +17,8 @@ import java.util.Set;
 
 /** What a swarm leaves in a store, the next one can read. */
 class CorpusTest {
+    private final List<String> told = new ArrayList<>();
+
     @Test
     void a_file_whose_name_no_line_can_hold_spoils_nothing(@TempDir Path store) throws Exception {
         Corpus corpus = Corpus.of(store);
@@ -24,16 +26,21 @@ class CorpusTest {
         corpus.update(
                 List.of(broken("a\tb.yaml"), broken("a\nb.yaml"), broken("c.yaml")),
                 "dev",
-                List.of());
+                List.of(),
+                told::add);
 
         assertThat(corpus.read()).extracting(Corpus.Entry::file).containsExactly("c.yaml");
     }
 
     private static SwarmRun broken(String file) {
+        return run(file, SwarmRun.Verdict.BROKEN);
+    }
+
+    private static SwarmRun run(String file, SwarmRun.Verdict verdict) {
         return new SwarmRun(
                 file,
                 1,
-                SwarmRun.Verdict.BROKEN,
+                verdict,
                 Optional.empty(),
                 Reach.NONE,
                 SwarmRun.Confirmation.SAME,
@@ -46,22 +53,21 @@ class CorpusTest {
         Corpus corpus = Corpus.of(store);
         Files.writeString(
                 corpus.path(), "3\tx --nodes 5\ta.yaml\t2\n4\tx\ta.yaml\n4\tx\ta.yaml\t2\n");
-        List<String> told = new ArrayList<>();
 
-        assertThat(corpus.toRun(
-                        Set.of(Orders.name("a.yaml", 3), Orders.name("a.yaml", 4)),
-                        List.of(),
-                        true,
-                        told::add))
+        assertThat(corpus.toRun(List.of("a.yaml"), Set.of(3L, 4L), List.of(), true, told::add))
                 .extracting(Corpus.Entry::seed)
                 .containsExactly(4L);
-        assertThat(told).singleElement().asString().contains("another failure of seed 4");
+        assertThat(told)
+                .satisfiesExactly(
+                        word -> assertThat(word)
+                                .contains("seed 3 of a.yaml", "was broken with --nodes 5"),
+                        word -> assertThat(word).contains("another failure of seed 4"));
     }
 
     @Test
     void a_run_that_has_tried_nothing_forgets_no_seed(@TempDir Path store) throws Exception {
         Corpus corpus = Corpus.of(store);
-        corpus.update(List.of(broken("a.yaml")), "dev", List.of());
+        corpus.update(List.of(broken("a.yaml")), "dev", List.of(), told::add);
 
         corpus.update(
                 List.of(new SwarmRun(
@@ -73,8 +79,56 @@ class CorpusTest {
                         SwarmRun.Confirmation.NOT_NEEDED,
                         List.of())),
                 "dev",
-                List.of());
+                List.of(),
+                told::add);
 
         assertThat(corpus.read()).hasSize(1);
+        assertThat(told)
+                .singleElement()
+                .asString()
+                .contains("neither held nor broken now: seed 1 of a.yaml");
+    }
+
+    @Test
+    void a_file_is_known_under_any_path_and_what_is_forgotten_is_told(@TempDir Path store)
+            throws Exception {
+        Corpus corpus = Corpus.of(store);
+        Path file = Files.createFile(store.resolve("a.yaml"));
+        String link = Files.createSymbolicLink(store.resolve("b.yaml"), file).toString();
+        corpus.update(List.of(broken(file.toString())), "dev", List.of(), told::add);
+
+        assertThat(corpus.toRun(List.of(link), Set.of(1L), List.of(), true, told::add))
+                .extracting(Corpus.Entry::file)
+                .containsExactly(link);
+        corpus.update(List.of(run(link, SwarmRun.Verdict.HELD)), "dev", List.of(), told::add);
+
+        assertThat(corpus.read()).isEmpty();
+        assertThat(told).singleElement().asString().contains("forgotten: seed 1 of " + file);
+    }
+
+    @Test
+    void a_seed_that_is_repeated_without_its_build_keeps_that(@TempDir Path store)
+            throws Exception {
+        Corpus corpus = Corpus.of(store);
+        Files.writeString(corpus.path(), "4\told\ta.yaml\n4\tunknown\ta.yaml\n");
+
+        assertThat(corpus.toRun(List.of("a.yaml"), Set.of(4L), List.of(), true, told::add))
+                .extracting(Corpus.Entry::buildId)
+                .containsExactly("old");
+    }
+
+    @Test
+    void a_corpus_that_was_spoiled_meanwhile_is_left_and_ends_nothing(@TempDir Path store)
+            throws Exception {
+        Corpus corpus = Corpus.of(store);
+        Files.writeString(corpus.path(), "<<<<<<< HEAD\n");
+
+        corpus.update(List.of(broken("a.yaml")), "dev", List.of(), told::add);
+
+        assertThat(corpus.path()).hasContent("<<<<<<< HEAD");
+        assertThat(told)
+                .singleElement()
+                .asString()
+                .contains("is left as it was", "remove the line");
     }
 }
