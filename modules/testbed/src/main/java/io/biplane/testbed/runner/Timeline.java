@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * complete.
  */
 final class Timeline {
+    private static final String NO_ROLE = "no node had the role it names until the run ended";
     /** How often conditions are looked at. Our choice: well below any modelled time-out. */
     private static final long POLL_NANOS = 50_000_000L;
 
@@ -250,16 +251,22 @@ final class Timeline {
         Stream<String> waiting = steps.stream()
                 .filter(state -> state.firing.atNanos() < 0)
                 .filter(state -> state.otherwise.why().isEmpty() || !state.step.isDrawn())
-                .map(state -> "step " + state.step.id() + " never fired: "
-                        + (state.otherwise.why().isEmpty()
-                                ? state.step.trigger()
-                                : state.otherwise.why()));
+                .map(state -> "step " + state.step.id() + " never fired: " + awaited(state));
         return Stream.concat(
                         waiting,
                         halted.stream()
                                 .map(state -> "step " + state.step.id() + " did not go on: "
                                         + state.otherwise.why()))
                 .toList();
+    }
+
+    private String awaited(StepState state) {
+        if (!state.otherwise.why().isEmpty()) {
+            return state.otherwise.why();
+        }
+        return executor.waitsForRole(state.step.id())
+                ? NO_ROLE
+                : state.step.trigger().toString();
     }
 
     /**
@@ -294,7 +301,10 @@ final class Timeline {
         return outcomes;
     }
 
-    private static String whyNot(StepState state, long endNanos) {
+    private String whyNot(StepState state, long endNanos) {
+        if (executor.waitsForRole(state.step.id())) {
+            return NO_ROLE;
+        }
         if (state.step.trigger() instanceof StepTrigger.At at && at.atNanos() >= endNanos) {
             return "it is due at " + DurationText.print(at.atNanos()) + ", and the run ended at "
                     + DurationText.print(endNanos);

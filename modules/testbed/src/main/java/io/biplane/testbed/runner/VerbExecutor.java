@@ -238,10 +238,10 @@ final class VerbExecutor {
                             || world.simulation().nowNanos() >= deadline;
                 },
                 () -> {
-                    seeking.remove(step.id());
                     if (isOver) {
                         return;
                     }
+                    seeking.remove(step.id());
                     Firing firing = new Firing(step, List.copyOf(sides), progress);
                     if (isHealed.getAsBoolean()) {
                         progress.began(step.verb().name() + " (nobody has the role)", List.of());

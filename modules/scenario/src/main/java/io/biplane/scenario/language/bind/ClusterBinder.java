@@ -203,7 +203,7 @@ final class ClusterBinder {
             Optional<ClusterVersion> active) {
         SettingCheck check = new SettingCheck(context);
         for (SettingSpec setting : settings(fields, key)) {
-            check.check(setting, virtualCluster);
+            check.check(setting, virtualCluster, "the cluster's own 'settings'");
             active.ifPresent(version -> check.checkAtStart(setting, version));
         }
     }

@@ -6,6 +6,8 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.Target;
+import io.biplane.scenario.timeline.Verb;
 
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,29 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
         return bound.stream()
                 .filter(spec -> spec.name().equals(cluster.cluster()))
                 .findFirst();
+    }
+
+    /** Whether a target may come down to nodes of a cluster. */
+    boolean mayHave(ClusterNames cluster, Target target) {
+        return !areSeveral() || target.mayBeIn(cluster.cluster());
+    }
+
+    /** Those to whose nodes a verb may come down. */
+    List<ClusterNames> mayBeTouchedBy(Verb verb) {
+        return names.stream()
+                .filter(cluster -> verb.sides().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(target -> mayHave(cluster, target)))
+                .toList();
+    }
+
+    /**
+     * Whether a virtual cluster, by its full name, is known to be the system under another name.
+     */
+    boolean isUnvirtualized(String virtualCluster) {
+        return bound.stream()
+                .anyMatch(spec -> !spec.virtualized()
+                        && (!areSeveral() || virtualCluster.startsWith(spec.name() + ".")));
     }
 
     /** Whether all clusters are without problems. */

@@ -1,6 +1,8 @@
 package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -41,13 +43,10 @@ record IdleMachines(
         if (!(step.verb() instanceof NetworkFault.PartitionRing ring)) {
             return;
         }
-        List<String> named = ring.nodes().stream().map(Target::toString).toList();
-        long idle = clusters.spareMachines().stream()
-                .filter(spare -> !named.contains(spare) && isIdle(spare, latest(step, false)))
-                .count();
-        long most = Math.min(
-                clusters.machines().size() - idle,
-                ring.nodes().stream().mapToLong(target -> nodesAtMost(target)).sum());
+        long most = clusters.names().stream()
+                .mapToLong(cluster -> nodesAtMost(step, ring.nodes(), cluster))
+                .max()
+                .orElse(Long.MAX_VALUE);
         if (most < NetworkFault.PartitionRing.NODES_MIN) {
             note(
                     step.position(),
@@ -57,14 +56,29 @@ record IdleMachines(
         }
     }
 
-    private long nodesAtMost(Target target) {
+    /** A ring is of one cluster. */
+    private long nodesAtMost(TimelineStep step, List<Target> ring, ClusterNames cluster) {
+        List<NodeSpec> machines = clusters.spec(cluster).map(ClusterSpec::nodes).orElse(List.of());
+        List<String> named = ring.stream().map(Target::toString).toList();
+        long idle = machines.stream()
+                .filter(NodeSpec::isSpare)
+                .map(spare -> clusters.fullName(cluster, spare.name()))
+                .filter(spare -> !named.contains(spare) && isIdle(spare, latest(step, false)))
+                .count();
+        return Math.min(
+                machines.size() - idle,
+                ring.stream()
+                        .filter(target -> clusters.mayHave(cluster, target))
+                        .mapToLong(target -> nodesAtMost(target, machines))
+                        .sum());
+    }
+
+    private static long nodesAtMost(Target target, List<NodeSpec> machines) {
         if (target instanceof Target.OfPlace place) {
-            return clusters.machines().stream()
-                    .filter(machine -> machine.isIn(place))
-                    .count();
+            return machines.stream().filter(machine -> machine.isIn(place)).count();
         }
         return target instanceof Target.Group group && group.kind() != Target.GroupKind.ANY_NODE
-                ? clusters.machines().size()
+                ? machines.size()
                 : 1;
     }
 

@@ -51,8 +51,12 @@ final class SettingCheck {
         this.context = context;
     }
 
-    /** Reports what is wrong with setting it in that virtual cluster. */
-    void check(SettingSpec setting, String virtualCluster) {
+    /**
+     * Reports what is wrong with setting it in that virtual cluster.
+     *
+     * @param inSystem how to set it in the system virtual cluster from where it is written
+     */
+    void check(SettingSpec setting, String virtualCluster, String inSystem) {
         SourcePosition position = setting.position();
         Optional<SettingDefinition> found = SettingsRegistry.instance().find(setting.name());
         if (found.isEmpty()) {
@@ -75,7 +79,7 @@ final class SettingCheck {
                     Problem.Kind.MEANING,
                     "setting '" + setting.name() + "' is " + found.get().scope()
                             + ", so virtual cluster '" + virtualCluster + "' cannot set it",
-                    "set it in the system virtual cluster: the cluster's own 'settings'");
+                    "set it in the system virtual cluster: " + inSystem);
         }
         try {
             found.get().canonical(setting.value());
@@ -109,7 +113,15 @@ final class SettingCheck {
     }
 
     /** A setting that a file or a step makes in a virtual cluster, by its full name. */
-    private record Made(String virtualCluster, SettingSpec setting) {}
+    private record Made(String virtualCluster, SettingSpec setting) {
+        /** Also of one that is written with a former name. */
+        String presentName() {
+            return SettingsRegistry.instance()
+                    .find(setting.name())
+                    .map(SettingDefinition::name)
+                    .orElse(setting.name());
+        }
+    }
 
     private static List<Made> made(Scenario scenario, ClusterSpec cluster) {
         List<Made> made = new ArrayList<>();
@@ -134,7 +146,8 @@ final class SettingCheck {
 
     /**
      * Notes a setting of the nodes in a virtual cluster, and one of sessions in the system's, where
-     * short forms of the language lead, if no load runs there and no other virtual cluster sets it.
+     * short forms of the language lead, if no load runs there and no virtual cluster with a load
+     * sets it.
      */
     void noteMisplaced(Scenario scenario, ClusterSpec cluster) {
         String system = scenario.fullName(cluster, Known.SYSTEM);
@@ -145,17 +158,20 @@ final class SettingCheck {
         List<Made> all = cluster.virtualized() ? made(scenario, cluster) : List.of();
         List<String> ofOthers = all.stream()
                 .filter(made -> !made.virtualCluster().equals(system))
-                .map(made -> made.setting().name())
+                .filter(made -> hasLoad(scenario, made.virtualCluster()))
+                .map(Made::presentName)
                 .toList();
         for (Made made : all) {
             String name = made.setting().name();
-            if (OF_NODES.contains(name) && !made.virtualCluster().equals(system)) {
+            if (OF_NODES.contains(made.presentName()) && !made.virtualCluster().equals(system)) {
                 context.note(
                         made.setting().position(),
                         "nodes go by the system virtual cluster's value of '" + name
                                 + "', not by that of '" + made.virtualCluster()
                                 + "'; set it in the cluster's own 'settings'");
-            } else if (loaded.isPresent() && !ofOthers.contains(name) && isOfSessions(name)) {
+            } else if (loaded.isPresent()
+                    && !ofOthers.contains(made.presentName())
+                    && isOfSessions(name)) {
                 context.note(
                         made.setting().position(),
                         "each virtual cluster has its own '" + name

@@ -14,9 +14,11 @@ import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
 final class StepTimes {
     /** What an advised horizon leaves for a cluster to recover in. Our choice. */
     static final long SPARE_NANOS = 20_000_000_000L;
+
+    private static final Set<Effect> END_PROCESSES =
+            EnumSet.of(Effect.ENDS, Effect.DRAINS_AND_ENDS, Effect.BOOTS, Effect.REPLACES);
 
     private final List<TimelineStep> steps;
     private final long horizonNanos;
@@ -198,6 +203,6 @@ final class StepTimes {
         return step.verb() instanceof Remedy
                 || rule.verb() instanceof MachineFault
                         && !rule.verb().outlivesProcess()
-                        && (effect == Effect.ENDS || effect == Effect.BOOTS);
+                        && END_PROCESSES.contains(effect);
     }
 }

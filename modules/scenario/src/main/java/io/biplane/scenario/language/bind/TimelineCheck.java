@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -83,21 +83,40 @@ final class TimelineCheck {
             checkLive(step, clusters);
             checkActor(step, clusters);
         }
-        for (ClusterNames names : clusters.names()) {
-            Predicate<TimelineStep> isOwn =
-                    step -> !clusters.areSeveral() || isAbout(step.verb(), names.cluster());
-            Predicate<TimelineStep> mayBeOwn = step -> step.verb().sides().stream()
-                    .flatMap(List::stream)
-                    .anyMatch(target -> target.mayBeIn(names.cluster()));
-            List<TimelineStep> all = Stream.concat(steps.stream(), beside.stream())
-                    .filter(isOwn.or(mayBeOwn))
-                    .toList();
-            clusters.spec(names)
-                    .ifPresent(spec -> steps.stream()
-                            .filter(isOwn)
-                            .forEach(step -> checkVersion(step, spec, all)));
+        List<TimelineStep> all = Stream.concat(steps.stream(), beside.stream()).toList();
+        steps.forEach(step -> checkVersion(step, clusters, all));
+    }
+
+    /** A step that names no cluster is wrong only if it is in each that it may meet. */
+    private void checkVersion(TimelineStep step, Clusters clusters, List<TimelineStep> all) {
+        boolean isForVersions = binary(step.verb()).isPresent()
+                || step.verb() instanceof ProcessVerb.Rollback
+                || step.verb() instanceof AdminVerb.Finalize;
+        if (!isForVersions || step.verb().refusal().isPresent()) {
+            return;
+        }
+        Function<ClusterNames, Optional<Mistake>> mistake = names -> clusters.spec(names)
+                .flatMap(spec -> mistakeOfVersion(
+                        step,
+                        spec,
+                        all.stream()
+                                .filter(other ->
+                                        clusters.mayBeTouchedBy(other.verb()).contains(names))
+                                .toList()));
+        List<ClusterNames> named = clusters.names().stream()
+                .filter(names -> !clusters.areSeveral() || isAbout(step.verb(), names.cluster()))
+                .toList();
+        List<ClusterNames> met = named.isEmpty() ? clusters.mayBeTouchedBy(step.verb()) : named;
+        List<Mistake> mistakes =
+                met.stream().map(mistake).flatMap(Optional::stream).toList();
+        if (!named.isEmpty() || mistakes.size() == met.size()) {
+            mistakes.stream()
+                    .limit(Math.max(1, named.size()))
+                    .forEach(one -> report(step.position(), one.message(), one.remedy()));
         }
     }
+
+    private record Mistake(String message, String remedy) {}
 
     private long endOf(TimelineStep step) {
         return times.firesAt(step) + step.forNanos().orElse(0);
@@ -267,7 +286,7 @@ final class TimelineCheck {
         boolean mayBeMade = steps.stream()
                 .anyMatch(other -> other.verb() instanceof AdminVerb.Sql sql
                         && sql.statement().toLowerCase(Locale.ROOT).contains(name));
-        List<String> known = clusters.names().stream()
+        List<String> known = clusters.mayBeTouchedBy(stall).stream()
                 .flatMap(cluster -> cluster.virtualClusters().stream())
                 .flatMap(List::stream)
                 .distinct()
@@ -291,37 +310,32 @@ final class TimelineCheck {
                         .anyMatch(target -> target.isIn(cluster));
     }
 
-    private void checkVersion(
+    private static Optional<Mistake> mistakeOfVersion(
             TimelineStep step, ClusterSpec cluster, List<TimelineStep> ofCluster) {
         ClusterVersion highest = Stream.concat(
                         Stream.of(cluster.version()),
                         ofCluster.stream().flatMap(other -> binary(other.verb()).stream()))
                 .max(ClusterVersion::compareTo)
                 .orElseThrow();
-        if (step.verb().refusal().isPresent()) {
-            return;
-        }
         if (step.verb() instanceof ProcessVerb.UpgradeBinary upgrade
                 && cluster.version().isAtLeast(upgrade.version())) {
-            report(
-                    step.position(),
+            return Optional.of(new Mistake(
                     upgrade.version() + " is no upgrade: the cluster starts with "
                             + cluster.version(),
-                    "use 'rollback' to go back");
+                    "use 'rollback' to go back"));
         } else if (step.verb() instanceof ProcessVerb.Rollback rollback
                 && rollback.version().isAtLeast(highest)) {
-            report(
-                    step.position(),
+            return Optional.of(new Mistake(
                     rollback.version() + " is no rollback: no binary in this scenario is newer",
-                    "use 'upgrade_binary' to go forward");
+                    "use 'upgrade_binary' to go forward"));
         } else if (step.verb() instanceof AdminVerb.Finalize finalize
                 && !highest.isAtLeast(finalize.version())) {
-            report(
-                    step.position(),
+            return Optional.of(new Mistake(
                     "no binary in this scenario is of " + finalize.version()
                             + ", so it cannot be finalized",
-                    "the newest is " + highest + "; if a refusal is meant, add expect_error");
+                    "the newest is " + highest + "; if a refusal is meant, add expect_error"));
         }
+        return Optional.empty();
     }
 
     private static Optional<ClusterVersion> binary(Verb verb) {

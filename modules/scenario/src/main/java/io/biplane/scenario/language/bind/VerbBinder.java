@@ -127,7 +127,13 @@ final class VerbBinder {
         if (verb.refusal().isEmpty()) {
             SettingSpec setting = new SettingSpec(
                     verb.setting(), verb.value(), fields.position(VerbKeys.SETTING));
-            new SettingCheck(known.context()).check(setting, verb.virtualCluster());
+            String written = verb.virtualCluster();
+            String system = written.substring(0, written.indexOf('.') + 1) + Known.SYSTEM;
+            new SettingCheck(known.context())
+                    .check(
+                            setting,
+                            known.clusters().isUnvirtualized(written) ? system : written,
+                            "'virtual_cluster: " + system + "'");
         }
         return verb;
     }

@@ -1,0 +1,91 @@
+package io.biplane.scenario.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.source.Note;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.stream.Collectors;
+
+/** A step is held against the clusters that it can meet, and against no others. */
+final class StepsOfClustersTest {
+    private static final String RATE = "kv.snapshot_rebalance.max_rate, value: 1 MiB";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "25.2 | upgrade_binary: { node: all_nodes, version: '25.2' } | 25.2 is no upgrade",
+                "25.2 | upgrade_binary: { node: any_node, version: '24.3' } | 24.3 is no upgrade",
+                "24.3 | upgrade_binary: { node: all_nodes, version: '25.2' } |",
+                "25.2 | partition_ring: all_nodes | this one has 3",
+                "25.2 | partition_ring: [e.n1, e.n2, w.n1, w.n2] | this one has 2",
+                "25.2 | stall_actor: { node: w.n1, actor: virtual-clusters/second/kv-client } | no virtual cluster 'second'",
+                "25.2 | stall_actor: { node: any_node, actor: virtual-clusters/second/kv-client } |",
+                "25.2 | set_setting: { virtual_cluster: e.main, setting: " + RATE
+                        + " } | 'virtual_cluster: e.system'",
+                "25.2 | set_setting: { virtual_cluster: w.main, setting: " + RATE + " } |"
+            })
+    void of_two_clusters(String west, String step, String expected) {
+        String clusters =
+                "e: { nodes: 3, version: '25.2', virtual_clusters: { main: {}, second: {} } },"
+                        + " w: { nodes: 3, version: '" + west + "', virtualized: false }";
+        expect("clusters: { " + clusters + " }\ntimeline: [{ at: 1s, " + step + " }]", expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "upgrade_binary: { node: n3, version: '25.4' } |",
+                "drain: { node: n3, shutdown: true } |",
+                "drain: n3 | 's' lasts until the horizon"
+            })
+    void a_stuck_actor_ends_with_its_process(String step, String expected) {
+        expect(
+                "clusters: { e: { nodes: 3 } }\nhorizon: 12s\ntimeline:\n"
+                        + "- { at: 1s, id: s, stall_actor: { node: n3, actor: virtual-clusters/main/kv-client } }\n"
+                        + "- { at: 2s, " + step + " }\n- { after: s, mark: x }",
+                expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "main | server.shutdown.transactions.timeout, value: 1s |",
+                "second | server.shutdown.transactions.timeout, value: 1s | for a load set it in 'main'",
+                "main | server.clock.forward_jump_check_enabled, value: true | nodes go by the system"
+            })
+    void a_setting_is_one_under_all_its_names(String in, String setting, String expected) {
+        expect(
+                "clusters: { e: { nodes: 3, virtual_clusters: { main: {}, second: {} } } }\n"
+                        + "load: { kv: { workload: kv, virtual_cluster: main } }\ntimeline:\n"
+                        + "- { at: 1s, set_setting: { setting: server.shutdown.query_wait, value: 1s } }\n"
+                        + "- { at: 1s, set_setting: { virtual_cluster: " + in + ", setting: "
+                        + setting + " } }",
+                expected);
+    }
+
+    /** @param expected a part of the errors or notes; null if there are none */
+    private static void expect(String text, String expected) {
+        String told;
+        try {
+            told =
+                    ScenarioFile.parse("test.yaml", "scenario: s\n" + text, Overrides.NONE)
+                            .notes()
+                            .stream()
+                            .map(Note::text)
+                            .collect(Collectors.joining("\n"));
+        } catch (InvalidScenario invalid) {
+            told = invalid.problems().toString();
+        }
+        if (expected == null) {
+            assertThat(told).isEmpty();
+        } else {
+            assertThat(told).contains(expected);
+        }
+    }
+}
