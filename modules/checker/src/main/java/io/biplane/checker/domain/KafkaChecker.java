@@ -123,7 +123,9 @@ public final class KafkaChecker {
         operations.forEach(this::collectCommitted);
         List<LogOperation> acknowledged =
                 operations.stream().filter(one -> one.operation().isOk()).toList();
+        // All offsets are known by now; what follows goes by the located ones.
         acknowledged.forEach(this::locate);
+        acknowledged.forEach(this::collectHighest);
         acknowledged.forEach(this::checkOrigins);
         logs.forEach((key, log) -> checkOffsets(key, log.withGlimpsed()));
         logs.forEach(this::checkLost);
@@ -198,12 +200,15 @@ public final class KafkaChecker {
                                 sender))));
     }
 
-    /** Gives its messages the offsets that only others tell, and sees how far it has polled. */
+    /** Gives its messages the offsets that only others tell, in place. */
     private void locate(LogOperation operation) {
         operation.sends().forEach((key, messages) -> messages.replaceAll(log(key)::located));
+        operation.polls().forEach((key, messages) -> messages.replaceAll(log(key)::located));
+    }
+
+    private void collectHighest(LogOperation operation) {
         operation.polls().forEach((key, messages) -> {
             Log log = log(key);
-            messages.replaceAll(log::located);
             for (Message message : messages) {
                 long offset = message.offset().orElse(-1L);
                 if (offset > log.highest) {

@@ -85,14 +85,18 @@ record LogOperation(
         Object answer =
                 operation.outcome() == EventType.INFO ? operation.partial() : operation.output();
         if (operation.isOk() && !(assigns && answer instanceof Nil)) {
-            return Optional.of(parse(operation, assigns, answer, true));
+            LogOperation answered = parse(operation, assigns, answer, true);
+            if (!assigns && operation.input() instanceof List<?> asked) {
+                answered.checkAnswers(asked);
+            }
+            return Optional.of(answered);
         }
         LogOperation asked = parse(operation, assigns, operation.input(), false);
         if (assigns || !(answer instanceof List<?>) || answer.equals(operation.input())) {
             return Optional.of(asked);
         }
         try {
-            return Optional.of(parse(operation, false, answer, true));
+            return Optional.of(asked.with(parse(operation, false, answer, true)));
         } catch (ModelMismatchException noAnswer) {
             // What did not end well owes none; its value may be anything.
             return Optional.of(asked);
@@ -120,10 +124,22 @@ record LogOperation(
                 throw mismatch(operation, SHAPE);
             }
         }
-        if (!assigns && isAnswer && operation.input() instanceof List<?> asked) {
-            parsed.checkAnswers(asked);
-        }
         return parsed;
+    }
+
+    /** What was asked, with as much as an answer tells of it that need not be whole. */
+    private LogOperation with(LogOperation answer) {
+        Map<Object, List<Message>> placed = new LinkedHashMap<>();
+        sends.forEach((key, messages) -> {
+            Map<Object, Message> told = new LinkedHashMap<>();
+            answer.sends.getOrDefault(key, List.of()).forEach(one -> told.put(one.value(), one));
+            placed.put(
+                    key,
+                    messages.stream()
+                            .map(one -> told.getOrDefault(one.value(), one))
+                            .toList());
+        });
+        return new LogOperation(operation, false, keys, placed, answer.polls);
     }
 
     /** An answer has the sends that were asked for. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Jepsen's workload of that name.
  */
 public final class LongForkChecker {
-    /** Up to so many keys, all pairs of them cost less than all reads that share one. */
+    /** Our choice: up to so many keys a read may cost the square of their number. */
     private static final int PAIRED_KEYS_MAX = 32;
 
     private LongForkChecker() {}
@@ -94,44 +94,35 @@ public final class LongForkChecker {
 
     /** A fork is a read that saw a and not b, and one that saw b and not a. Finds the first. */
     private static void judgeSmall(List<Group> groups, Report report) {
-        Map<Object, Integer> uses = new LinkedHashMap<>();
-        groups.forEach(group -> group.keys.forEach(key -> uses.merge(key, 1, Integer::sum)));
-        Map<Object, Map<Object, View>> bySeenAndMissed = new LinkedHashMap<>();
-        for (Group group : groups) {
-            List<Object> shared =
-                    group.keys.stream().filter(key -> uses.get(key) > 1).toList();
+        Map<Object, List<Group>> byKey = new LinkedHashMap<>();
+        groups.forEach(group -> group.keys.forEach(
+                key -> byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(group)));
+        byKey.forEach((key, having) -> {
+            if (having.size() > 1 && !report.isBroken()) {
+                judgeKey(key, having, report);
+            }
+        });
+    }
+
+    /** One key at a time: all pairs at once would take far more memory than the history. */
+    private static void judgeKey(Object key, List<Group> having, Report report) {
+        // By another key, a read that saw this one without it; and one that saw it without this.
+        Map<Object, View> sawThis = new LinkedHashMap<>();
+        Map<Object, View> sawOther = new LinkedHashMap<>();
+        for (Group group : having) {
             for (View view : group.views) {
-                for (Object missed : shared) {
-                    if (!view.there.contains(missed) && !report.isBroken()) {
-                        judgeMissed(view, missed, shared, bySeenAndMissed, report);
+                boolean isSeen = view.there.contains(key);
+                for (Object other : group.keys) {
+                    if (view.there.contains(other) != isSeen) {
+                        (isSeen ? sawThis : sawOther).putIfAbsent(other, view);
                     }
                 }
             }
         }
-    }
-
-    private static void judgeMissed(
-            View view,
-            Object missed,
-            List<Object> keys,
-            Map<Object, Map<Object, View>> bySeenAndMissed,
-            Report report) {
-        Map<Object, View> contrary =
-                bySeenAndMissed.computeIfAbsent(missed, key -> new LinkedHashMap<>());
-        for (Object seen : keys) {
-            if (!view.there.contains(seen)) {
-                continue;
-            }
-            View other = contrary.get(seen);
-            if (other != null) {
-                Set<Object> both = new LinkedHashSet<>(List.of(missed, seen));
-                judge(both, List.of(other.of(both), view.of(both)), report);
-                return;
-            }
-            bySeenAndMissed
-                    .computeIfAbsent(seen, key -> new LinkedHashMap<>())
-                    .putIfAbsent(missed, view);
-        }
+        sawThis.keySet().stream().filter(sawOther::containsKey).findFirst().ifPresent(other -> {
+            Set<Object> both = new LinkedHashSet<>(List.of(key, other));
+            judge(both, List.of(sawThis.get(other).of(both), sawOther.get(other).of(both)), report);
+        });
     }
 
     /** A large group is held against each that shares keys with it, until a fork is found. */

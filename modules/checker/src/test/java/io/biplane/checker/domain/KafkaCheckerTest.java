@@ -97,6 +97,8 @@ class KafkaCheckerTest {
                 // One message shows that it committed, so the other is missed.
                 TORN + "[[0,1]],\"8\":[[1,3]]}]] 4 5 ok | lost-write",
                 TORN + "[],\"8\":[[1,3]]}]] 4 5 ok | -",
+                "0 txn [[\"send\",7,1],[\"send\",7,2]] [[\"send\",7,[5,1]]] 0 1 info"
+                        + " / 1 poll [[\"poll\"]] [[\"poll\",{\"7\":[[0,1]]}]] 2 3 ok | duplicate",
                 // Offsets that only another operation tells.
                 "0 send [[\"send\",7,1]] [[\"send\",7,[null,1]]] 0 1 ok"
                         + " / 0 send [[\"send\",7,2]] [[\"send\",7,[null,2]]] 2 3 ok"
