@@ -66,9 +66,18 @@ record Corpus(Path path) {
             }
         }
 
+        /** Whether the action has written it down, which does not know what it was broken with. */
+        boolean isOnlyListed() {
+            return buildId.equals(UNKNOWN_BUILD);
+        }
+
         /** The same of another spelling. */
         Entry of(String other) {
             return new Entry(seed, buildId, flags, other, drawsOf);
+        }
+
+        String name() {
+            return Orders.name(file, seed);
         }
 
         String words() {
@@ -146,7 +155,11 @@ record Corpus(Path path) {
         List<String> undecided = new ArrayList<>();
         for (SwarmRun run : runs) {
             Predicate<Entry> isOwn = entry -> entry.flags().equals(flags) && entry.isOf(run);
-            Optional<String> known = entries.stream().filter(isOwn).findFirst().map(Entry::words);
+            List<Entry> own = entries.stream().filter(isOwn).toList();
+            // The action lists seeds in a copy of its corpus, and speaks of them itself.
+            Optional<String> known = own.stream().anyMatch(Entry::isOnlyListed)
+                    ? Optional.empty()
+                    : own.stream().findFirst().map(Entry::words);
             if (run.verdict() == SwarmRun.Verdict.BROKEN) {
                 entries.removeIf(isOwn);
                 entries.add(new Entry(run.seed(), buildId, flags, run.file(), run.drawsOf()));
@@ -168,8 +181,8 @@ record Corpus(Path path) {
                     + ". A file that has changed may only have drawn otherwise");
         }
         if (!undecided.isEmpty()) {
-            tell.accept("broken before, and neither held nor broken now: " + some(undecided)
-                    + ". It is run so again until its line is removed from " + path);
+            tell.accept("broken before, and neither held nor broken now: " + some(undecided) + ". "
+                    + path + " keeps it, and the next swarm runs it with the same draws");
         }
     }
 
@@ -201,7 +214,7 @@ record Corpus(Path path) {
         Map<String, Integer> numbers = orders.numbers();
         Map<Integer, List<Long>> first = new TreeMap<>();
         for (Entry broken : entries) {
-            first.put(numbers.get(Orders.name(broken.file(), broken.seed())), broken.drawsOf());
+            first.put(numbers.get(broken.name()), broken.drawsOf());
         }
         warningOfBuilds(entries, buildId).ifPresent(tell);
         return first;
@@ -231,29 +244,32 @@ record Corpus(Path path) {
                         && (explores || entry.drawsOf().isEmpty()))
                 .flatMap(entry -> files.stream().filter(entry::isOfFile).map(entry::of))
                 .toList();
-        for (Entry entry : ofSwarm) {
-            String name = Orders.name(entry.file(), entry.seed());
-            boolean isOwn = entry.flags().equals(flags(changes));
-            if (!isOwn && !entry.drawsOf().isEmpty()) {
-                tell.accept(entry.words() + " was broken with "
-                        + (entry.flags().isEmpty() ? "no flags" : entry.flags())
-                        + "; a swarm with other flags does not run it so");
-                continue;
-            }
-            // The action repeats seeds without their builds.
-            boolean isRepeated = entry.buildId().equals(UNKNOWN_BUILD)
-                    && chosen.containsKey(name)
-                    && chosen.get(name).drawsOf().equals(entry.drawsOf());
-            Entry before = isOwn && !isRepeated
-                    ? chosen.put(name, entry)
-                    : chosen.putIfAbsent(name, entry);
-            if (isOwn
-                    && before != null
-                    && before.flags().equals(entry.flags())
-                    && !before.drawsOf().equals(entry.drawsOf())) {
+        String flags = flags(changes);
+        for (Entry entry :
+                ofSwarm.stream().filter(one -> one.flags().equals(flags)).toList()) {
+            Entry before = chosen.get(entry.name());
+            boolean isOther = before != null && !before.drawsOf().equals(entry.drawsOf());
+            if (isOther) {
                 tell.accept(path + " has another failure of seed " + entry.seed() + " of "
                         + entry.file() + ", with other draws; it is run once this one holds");
             }
+            if (before == null || isOther || !entry.isOnlyListed()) {
+                chosen.put(entry.name(), entry);
+            }
+        }
+        List<String> passedOver = new ArrayList<>();
+        for (Entry entry :
+                ofSwarm.stream().filter(one -> !one.flags().equals(flags)).toList()) {
+            Entry own = chosen.get(entry.name());
+            if (entry.drawsOf().isEmpty()) {
+                chosen.putIfAbsent(entry.name(), entry);
+            } else if (own == null || !own.drawsOf().equals(entry.drawsOf())) {
+                passedOver.add(entry.words() + " ("
+                        + (entry.flags().isEmpty() ? "no flags" : entry.flags()) + ")");
+            }
+        }
+        if (!passedOver.isEmpty()) {
+            tell.accept("broken before with other flags, and not run so now: " + some(passedOver));
         }
         return chosen.values();
     }

@@ -59,9 +59,8 @@ class CorpusTest {
                 .containsExactly(4L);
         assertThat(told)
                 .satisfiesExactly(
-                        word -> assertThat(word)
-                                .contains("seed 3 of a.yaml", "was broken with --nodes 5"),
-                        word -> assertThat(word).contains("another failure of seed 4"));
+                        word -> assertThat(word).contains("another failure of seed 4"),
+                        word -> assertThat(word).contains("seed 3 of a.yaml", "(--nodes 5)"));
     }
 
     @Test
@@ -115,6 +114,9 @@ class CorpusTest {
         assertThat(corpus.toRun(List.of("a.yaml"), Set.of(4L), List.of(), true, told::add))
                 .extracting(Corpus.Entry::buildId)
                 .containsExactly("old");
+        Files.writeString(corpus.path(), "1\told\ta.yaml\n1\tunknown\ta.yaml\n");
+        corpus.update(List.of(run("a.yaml", SwarmRun.Verdict.HELD)), "dev", List.of(), told::add);
+        assertThat(told).as("the action forgets nothing").isEmpty();
     }
 
     @Test
