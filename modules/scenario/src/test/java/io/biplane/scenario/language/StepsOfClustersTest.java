@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.source.Note;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,7 @@ final class StepsOfClustersTest {
             value = {
                 "upgrade_binary: { node: n3, version: '25.4' } |",
                 "drain: { node: n3, shutdown: true } |",
+                "upgrade_binary: { node: n1, version: '25.4' } | 's' lasts until the horizon",
                 "drain: n3 | 's' lasts until the horizon"
             })
     void a_stuck_actor_ends_with_its_process(String step, String expected) {
@@ -67,6 +69,15 @@ final class StepsOfClustersTest {
                         + "- { at: 1s, set_setting: { virtual_cluster: " + in + ", setting: "
                         + setting + " } }",
                 expected);
+    }
+
+    @Test
+    void what_a_virtual_cluster_without_a_load_sets_is_not_the_systems() {
+        expect(
+                "clusters: { e: { nodes: 3, virtual_clusters: { main: {}, second: { settings:"
+                        + " { server.shutdown.transactions.timeout: 1s } } } } }\n"
+                        + "load: { kv: { workload: kv, virtual_cluster: main } }",
+                null);
     }
 
     /** @param expected a part of the errors or notes; null if there are none */

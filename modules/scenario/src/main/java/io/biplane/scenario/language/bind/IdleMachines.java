@@ -29,13 +29,20 @@ record IdleMachines(
         boolean mayWait,
         Clusters clusters,
         ReadContext context) {
-    void check(TimelineStep step) {
+    void check() {
+        List<TimelineStep> moves = steps.stream()
+                .filter(step -> step.verb() instanceof ProcessVerb.MoveNode)
+                .toList();
+        steps.forEach(step -> check(step, moves));
+    }
+
+    private void check(TimelineStep step, List<TimelineStep> moves) {
         checkRing(step);
         // The side of a fault of links may well name a machine that stays idle.
         if (step.verb().facts().fault()
                 && step.verb().sides().size() == 1
                 && step.verb().effect() != Effect.BOOTS) {
-            step.verb().sides().get(0).forEach(target -> checkTarget(step, target));
+            step.verb().sides().get(0).forEach(target -> checkTarget(step, target, moves));
         }
     }
 
@@ -82,11 +89,11 @@ record IdleMachines(
                 : 1;
     }
 
-    private void checkTarget(TimelineStep step, Target target) {
+    private void checkTarget(TimelineStep step, Target target, List<TimelineStep> moves) {
         String name = target.toString();
         String nothing = "'" + step.verb().name() + "' does nothing to " + name + ": ";
         if (!clusters.spareMachines().contains(name)) {
-            moveBefore(step, name)
+            moveBefore(step, name, moves)
                     .ifPresent(move -> note(
                             target.position(),
                             nothing + "its node has moved by step '" + move.id() + "'",
@@ -105,8 +112,9 @@ record IdleMachines(
     }
 
     /** The step that has taken a machine's node away for good when another one fires. */
-    private Optional<TimelineStep> moveBefore(TimelineStep step, String machine) {
-        return steps.stream()
+    private Optional<TimelineStep> moveBefore(
+            TimelineStep step, String machine, List<TimelineStep> moves) {
+        return moves.stream()
                 .filter(other -> other.verb() instanceof ProcessVerb.MoveNode move
                         && move.node().toString().equals(machine)
                         && other.trigger() instanceof StepTrigger.At at

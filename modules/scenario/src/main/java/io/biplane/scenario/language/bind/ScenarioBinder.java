@@ -34,11 +34,12 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Binds a whole scenario file. One instance a binding. */
@@ -293,8 +294,7 @@ public final class ScenarioBinder {
             long horizonNanos) {
         boolean mayWait = fields.isBroken(ScenarioKeys.BUDGET) || budget.movesSteps();
         StepTimes times = new StepTimes(written, horizonNanos, hasQuiet(fields));
-        written.forEach(
-                new IdleMachines(written, beside, times, mayWait, clusters, context)::check);
+        new IdleMachines(written, beside, times, mayWait, clusters, context).check();
         if (!mayWait) {
             new NodeWalk(written, context, isTyped).check(beside);
         }
@@ -350,14 +350,14 @@ public final class ScenarioBinder {
 
     /** Ids and groups of all steps that have them, bound or not. */
     private List<String> stepIds(Tree tree) {
-        List<String> ids = new ArrayList<>();
+        Set<String> ids = new LinkedHashSet<>();
         for (Tree step : steps(tree)) {
             StepIds.written(step).ifPresent(id -> addId(id, step, ids));
         }
         return Stream.concat(ids.stream(), ids.stream().map(StepIds::group)).toList();
     }
 
-    private void addId(String id, Tree step, List<String> ids) {
+    private void addId(String id, Tree step, Set<String> ids) {
         SourcePosition position = ((Tree.Mapping) step)
                 .get(StepKeys.ID.name())
                 .map(Tree::position)

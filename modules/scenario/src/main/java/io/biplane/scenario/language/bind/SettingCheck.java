@@ -170,6 +170,7 @@ final class SettingCheck {
                                 + "', not by that of '" + made.virtualCluster()
                                 + "'; set it in the cluster's own 'settings'");
             } else if (loaded.isPresent()
+                    && made.virtualCluster().equals(system)
                     && !ofOthers.contains(made.presentName())
                     && isOfSessions(name)) {
                 context.note(

@@ -8,7 +8,9 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -203,6 +205,19 @@ final class StepTimes {
         return step.verb() instanceof Remedy
                 || rule.verb() instanceof MachineFault
                         && !rule.verb().outlivesProcess()
-                        && END_PROCESSES.contains(effect);
+                        && END_PROCESSES.contains(effect)
+                        && !areApart(step.verb(), rule.verb());
+    }
+
+    /** Whether both name their nodes outright, and none in common. */
+    private static boolean areApart(Verb one, Verb other) {
+        List<Target> ones = one.sides().stream().flatMap(List::stream).toList();
+        List<Target> others = other.sides().stream().flatMap(List::stream).toList();
+        return !ones.isEmpty()
+                && !others.isEmpty()
+                && ones.stream()
+                        .allMatch(target -> target instanceof Target.Named named
+                                && others.stream()
+                                        .noneMatch(another -> another.mayBe(named.node())));
     }
 }

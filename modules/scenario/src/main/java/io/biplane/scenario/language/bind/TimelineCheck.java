@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -106,13 +107,14 @@ final class TimelineCheck {
         List<ClusterNames> named = clusters.names().stream()
                 .filter(names -> !clusters.areSeveral() || isAbout(step.verb(), names.cluster()))
                 .toList();
-        List<ClusterNames> met = named.isEmpty() ? clusters.mayBeTouchedBy(step.verb()) : named;
-        List<Mistake> mistakes =
-                met.stream().map(mistake).flatMap(Optional::stream).toList();
-        if (!named.isEmpty() || mistakes.size() == met.size()) {
-            mistakes.stream()
-                    .limit(Math.max(1, named.size()))
-                    .forEach(one -> report(step.position(), one.message(), one.remedy()));
+        Consumer<Mistake> tell = one -> report(step.position(), one.message(), one.remedy());
+        named.forEach(names -> mistake.apply(names).ifPresent(tell));
+        if (named.isEmpty()) {
+            List<Optional<Mistake>> each =
+                    clusters.mayBeTouchedBy(step.verb()).stream().map(mistake).toList();
+            if (!each.isEmpty() && each.stream().allMatch(Optional::isPresent)) {
+                each.get(0).ifPresent(tell);
+            }
         }
     }
 
@@ -291,7 +293,8 @@ final class TimelineCheck {
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        if (!mayBeMade && !known.contains(name)) {
+        // None is known of a cluster that is not there, which is told elsewhere.
+        if (!mayBeMade && !known.isEmpty() && !known.contains(name)) {
             report(
                     step.position(),
                     "there is no actor " + stall.actor() + ": there is no virtual cluster '" + name
