@@ -108,6 +108,7 @@ final class Story {
     }
 
     private void steps() {
+        int next = 0;
         for (FaultWindow step : variant.course().faults()) {
             say(
                     step.fromNanos(),
@@ -115,11 +116,11 @@ final class Story {
                     step.label() + (step.lasting() ? lasted(step) : ""));
             demands(step);
             missed(step);
-            if (!steps.contains(step)) {
+            if (next == steps.size() || !steps.get(next).equals(step)) {
                 continue;
             }
             felt(step);
-            String counts = isAlone(step) ? counts(step) : "";
+            String counts = isAlone(next++) ? counts(step) : "";
             if (!counts.isEmpty()) {
                 say(step.fromNanos(), Voice.CLUSTER, "meanwhile: " + counts);
             }
@@ -141,8 +142,9 @@ final class Story {
      * Whether no other step lasts at the same time: counts could be anybody's. Of steps that are
      * done at once and together the last speaks for all.
      */
-    private boolean isAlone(FaultWindow step) {
-        boolean isFollowed = steps.subList(steps.indexOf(step) + 1, steps.size()).stream()
+    private boolean isAlone(int place) {
+        FaultWindow step = steps.get(place);
+        boolean isFollowed = steps.subList(place + 1, steps.size()).stream()
                 .anyMatch(other -> other.fromNanos() == step.fromNanos());
         return !isFollowed
                 && steps.stream()
@@ -172,7 +174,7 @@ final class Story {
     /** What of a step did not happen as written. */
     private void missed(FaultWindow step) {
         variant.findings().steps().stream()
-                .filter(outcome -> outcome.step().equals(step.step()) && !outcome.isAsWritten())
+                .filter(outcome -> !outcome.isAsWritten() && outcome.step().equals(step.step()))
                 .forEach(outcome -> say(
                         step.fromNanos(),
                         Voice.TIMELINE,
@@ -194,8 +196,7 @@ final class Story {
             if (sample.ending() != RawSample.Ending.OK
                     || sample.dueAtNanos() < from
                     || sample.dueAtNanos() > until
-                    || !mayHaveMet(sample, step)
-                    || isOfLaterStep(sample, step)) {
+                    || !mayHaveMet(sample, step)) {
                 continue;
             }
             long usual = before.get().operations().stream()
@@ -204,7 +205,9 @@ final class Story {
                     .mapToLong(total -> total.response().p99Nanos())
                     .findFirst()
                     .orElse(0);
-            if (usual > 0 && (double) sample.responseNanos() / usual > worstFactor) {
+            if (usual > 0
+                    && (double) sample.responseNanos() / usual > worstFactor
+                    && !isOfLaterStep(sample, step)) {
                 worstFactor = (double) sample.responseNanos() / usual;
                 worst = Optional.of(sample);
                 usualNanos = usual;

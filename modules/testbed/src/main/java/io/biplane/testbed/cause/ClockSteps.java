@@ -17,6 +17,12 @@ record ClockSteps(List<FaultWindow> steps, long atNanos) {
     /** A clock that is off by less ends no lease, unless others refuse it. Our choice. */
     private static final long SLIGHT_NANOS = 100_000_000L;
 
+    /**
+     * A drift weighs what it has gathered so much later: a node ends at the limit, before a fast
+     * one has outgrown a harmless offset. Our choice.
+     */
+    private static final long AHEAD_NANOS = 1_000_000_000L;
+
     /** Whether neither one of them nor all together come to much. */
     boolean areSlight() {
         return isSlight(offsetNanos())
@@ -25,8 +31,8 @@ record ClockSteps(List<FaultWindow> steps, long atNanos) {
 
     /** The step that has done most to where the clock stands; of equals the last. */
     Optional<FaultWindow> gravest() {
-        Comparator<FaultWindow> bySize = Comparator.comparingLong(
-                        (FaultWindow step) -> Math.abs(step.clockOffsetNanos(atNanos)))
+        Comparator<FaultWindow> bySize = Comparator.comparingLong((FaultWindow step) ->
+                        Math.abs(step.clockOffsetNanos(atNanos + AHEAD_NANOS)))
                 .thenComparingLong(FaultWindow::fromNanos);
         // Who asks of the very instant of a step has found that step before.
         return steps.stream()

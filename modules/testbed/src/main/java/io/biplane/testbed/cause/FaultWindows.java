@@ -220,7 +220,7 @@ record FaultWindows(List<FaultWindow> steps) {
     /** What only lies between clients and a node does nothing to that node. */
     Stream<FaultWindow> naming(String host) {
         return steps.stream()
-                .filter(step -> step.machines().contains(host))
+                .filter(step -> step.names(host))
                 .filter(step -> Loads.isOfClients(host) || !isOfClientsAlone(step));
     }
 

@@ -211,8 +211,9 @@ final class LeaseReasons {
     private List<Cause> lost(LeaseGap gap) {
         String holder = gap.holder();
         String rangeId = troubles.voters().idOf(gap.range(), gap.fromNanos());
-        Optional<RunFacts.HandOver> handed =
-                troubles.facts().handOver(holder, rangeId, gap.fromNanos(), gap.untilNanos());
+        Optional<RunFacts.HandOver> handed = troubles.facts()
+                .handOver(holder, rangeId, gap.fromNanos(), gap.untilNanos())
+                .or(() -> learntLate(gap, rangeId));
         if (handed.isPresent()) {
             return handedOver(gap, handed.get());
         }
@@ -236,6 +237,22 @@ final class LeaseReasons {
         return Chains.inTurn(
                 new LapseReasons(troubles, gaps).of(gap, what),
                 endedOverClock(gap).map(end -> troubles.withStep(holder, end)).orElse(List.of()));
+    }
+
+    /** Where a third node leads, the target may apply a hand-over before its holder does. */
+    private Optional<RunFacts.HandOver> learntLate(LeaseGap gap, String rangeId) {
+        long regained = gaps.stream()
+                .filter(later ->
+                        later.untilNanos() >= gap.untilNanos() && later.range().equals(gap.range()))
+                .filter(later -> later.next().equals(Optional.of(gap.holder())))
+                .mapToLong(LeaseGap::untilNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        long until = Math.min(regained, gap.untilNanos() + LapseReasons.RENEWAL_NANOS);
+        return troubles.facts()
+                .handOver(gap.holder(), rangeId, gap.untilNanos(), until)
+                .filter(late -> gap.next().equals(Optional.of(late.target())))
+                .map(late -> new RunFacts.HandOver(late.target(), gap.untilNanos()));
     }
 
     /** By a clock that jumps ahead a lease is over a moment before its holder's process is. */

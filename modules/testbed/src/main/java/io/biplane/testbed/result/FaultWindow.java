@@ -127,6 +127,16 @@ public record FaultWindow(
         return sides.stream().flatMap(List::stream).distinct().toList();
     }
 
+    /** Whether a machine is on one of its sides. */
+    public boolean names(String machine) {
+        for (List<String> side : sides) {
+            if (side.contains(machine)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Whether two machines are on different sides; of a step with one side, whether either is on
      * it.

@@ -41,14 +41,14 @@ public final class Survival {
             ClusterSpec spec = scenario.clusters().get(i);
             List<RangeDescriptor> ranges = List.of();
             for (TimelineStep step : scenario.timeline()) {
-                if (nodesLost(spec, step).isEmpty() || mayHaveMoved(spec, step)) {
+                if (nodesLost(spec, step).isEmpty()) {
                     continue;
                 }
                 ranges = ranges.isEmpty() ? clusters.get(i).ranges() : ranges;
                 Set<NodeId> lost = lostWith(spec, step);
                 long dark =
                         ranges.stream().filter(range -> !hasQuorum(range, lost)).count();
-                if (dark > 0) {
+                if (dark > 0 && !mayHaveMoved(spec, step)) {
                     notes.add(new Note(step.position(), text(spec, lost, dark, ranges.size())));
                 }
             }
@@ -98,7 +98,8 @@ public final class Survival {
         Set<NodeId> lost = new TreeSet<>(nodesLost(spec, step));
         if (step.trigger() instanceof StepTrigger.At at) {
             scenario.timeline().stream()
-                    .filter(other -> Conflicts.lastsAt(scenario, other, at.atNanos()))
+                    .filter(other ->
+                            other != step && Conflicts.lastsAt(scenario, other, at.atNanos()))
                     .forEach(other -> lost.addAll(nodesLost(spec, other)));
         }
         return lost;
