@@ -337,7 +337,10 @@ public class StoppedRunTest {
         assertThat(Path.of(run, "results.json"))
                 .content()
                 .contains("it is due at 1.1s, and the run ended at 800ms");
-        Files.delete(Path.of(run, "checkpoints.tsv"));
+        Path checkpoints = Path.of(run, "checkpoints.tsv");
+        Files.writeString(checkpoints, Files.readString(checkpoints).replaceFirst("\n", "0\n"));
+        assertThat(told(real, 5, "replay", run, "-q")).contains("part before 0s");
+        Files.delete(checkpoints);
         assertThat(told(real, 0, "replay", run, "-q")).contains("no checkpoint could be compared");
     }
 

@@ -36,7 +36,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -201,11 +200,11 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** A run that was interrupted has no whole trace. */
     private ExitCode compare(Checkpoints recorded, Checkpoints again, RunResult result) {
-        Optional<String> parting = recorded.partingWithin(again);
-        if (parting.isPresent()) {
-            throw new ReplayDiverged(parting.get());
+        Checkpoints common = recorded.within(again);
+        if (!common.areAllIn(again)) {
+            throw new ReplayDiverged(common.partingFrom(again).orElseThrow());
         }
-        long compared = recorded.countIn(again);
+        int compared = common.count();
         environment.tell("the recorded run has no whole trace; "
                 + (compared == 0
                         ? "no checkpoint could be compared either, so whether this is the same run is not known"

@@ -101,30 +101,31 @@ public final class Checkpoints {
                 : Optional.of("the traces part after the last checkpoint, at " + last + "s");
     }
 
-    /** How many of these another run has, too. */
-    public long countIn(Checkpoints other) {
-        return digests.entrySet().stream()
-                .mapToLong(own -> own.getValue().keySet().stream()
-                        .filter(
-                                other.digests.getOrDefault(own.getKey(), new TreeMap<>())
-                                        ::containsKey)
-                        .count())
-                .sum();
+    /** Those of these at whose variant and time another run has one, too. */
+    public Checkpoints within(Checkpoints other) {
+        Checkpoints common = new Checkpoints();
+        digests.forEach((label, own) -> {
+            TreeMap<Long, String> both = new TreeMap<>(own);
+            both.keySet()
+                    .retainAll(
+                            other.digests.getOrDefault(label, new TreeMap<>()).keySet());
+            common.digests.put(label, both);
+        });
+        return common;
     }
 
-    /** Where another run differs at a checkpoint that both have, in words; empty if nowhere. */
-    public Optional<String> partingWithin(Checkpoints other) {
-        Checkpoints common = new Checkpoints();
-        boolean isSame = true;
-        for (Map.Entry<String, TreeMap<Long, String>> own : digests.entrySet()) {
-            TreeMap<Long, String> others =
-                    other.digests.getOrDefault(own.getKey(), new TreeMap<>());
-            TreeMap<Long, String> both = new TreeMap<>(own.getValue());
-            both.keySet().retainAll(others.keySet());
-            common.digests.put(own.getKey(), both);
-            isSame &= others.entrySet().containsAll(both.entrySet());
-        }
-        return isSame ? Optional.empty() : common.partingFrom(other);
+    /** Of all variants. */
+    public int count() {
+        return digests.values().stream().mapToInt(Map::size).sum();
+    }
+
+    /** Whether another run has each of these, with the same digest. */
+    public boolean areAllIn(Checkpoints other) {
+        return digests.entrySet().stream()
+                .allMatch(own -> other.digests
+                        .getOrDefault(own.getKey(), new TreeMap<>())
+                        .entrySet()
+                        .containsAll(own.getValue().entrySet()));
     }
 
     private static String words(String label, long same, long other) {

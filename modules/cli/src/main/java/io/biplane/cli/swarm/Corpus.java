@@ -140,11 +140,13 @@ record Corpus(Path path) {
      * @param tell takes a word on what is forgotten, on what stays undecided, and on a failure
      */
     void update(List<SwarmRun> runs, String buildId, List<String> changes, Consumer<String> tell) {
+        String left = path + " is left as it was, without the seeds of this swarm";
         try {
             replace(runs, buildId, flags(changes), tell);
-        } catch (CommandFailure | IOException failure) {
-            tell.accept(path + " is left as it was, without the seeds of this swarm: "
-                    + failure.getMessage());
+        } catch (CommandFailure spoiled) {
+            tell.accept(left + ": " + spoiled.getMessage());
+        } catch (IOException failure) {
+            tell.accept(CommandFailure.of(left, failure).getMessage());
         }
     }
 
