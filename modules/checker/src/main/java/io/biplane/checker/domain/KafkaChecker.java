@@ -58,7 +58,7 @@ public final class KafkaChecker {
         private final Set<Object> sentTwice = new LinkedHashSet<>();
 
         /** What polls were given that did not end well; it may be of a transaction that aborted. */
-        private final List<Told> glimpsed = new ArrayList<>();
+        private final List<Told> unacknowledged = new ArrayList<>();
 
         private long highest = -1;
         private Optional<Told> highestBy = Optional.empty();
@@ -89,16 +89,16 @@ public final class KafkaChecker {
                     offsets.get(offset).get(message.value()).witnesses());
         }
 
-        /** Its offsets, and those that were only glimpsed. */
-        Log withGlimpsed() {
-            if (glimpsed.isEmpty()) {
+        /** Its offsets, and those that only unacknowledged polls tell. */
+        Log withUnacknowledged() {
+            if (unacknowledged.isEmpty()) {
                 return this;
             }
             Log all = new Log();
             all.sentTwice.addAll(sentTwice);
             Stream.concat(
                             offsets.values().stream().flatMap(at -> at.values().stream()),
-                            glimpsed.stream())
+                            unacknowledged.stream())
                     .forEach(told -> all.place(told.message(), told.by()));
             return all;
         }
@@ -127,7 +127,7 @@ public final class KafkaChecker {
         acknowledged.forEach(this::locate);
         acknowledged.forEach(this::collectHighest);
         acknowledged.forEach(this::checkOrigins);
-        logs.forEach((key, log) -> checkOffsets(key, log.withGlimpsed()));
+        logs.forEach((key, log) -> checkOffsets(key, log.withUnacknowledged()));
         logs.forEach(this::checkLost);
         new LogSessions(report, this::skipped).check(operations);
         long unseen = unseen();
@@ -168,7 +168,7 @@ public final class KafkaChecker {
             Log log = log(key);
             for (Message message : messages) {
                 if (!poll.operation().isOk()) {
-                    log.glimpsed.add(new Told(message, poll));
+                    log.unacknowledged.add(new Told(message, poll));
                     continue;
                 }
                 polled++;

@@ -21,7 +21,10 @@ public final class LinearizabilityChecker {
     /** Failing parts that are explained; the others are counted. */
     private static final int ANOMALIES_MAX = 16;
 
-    /** Our choice: a bisection tries up to twenty prefixes, of which few are hard. */
+    /**
+     * One prefix gets the step limit divided by this. Our choice: the twenty that a bisection of a
+     * million operations tries take less than a tenth of it.
+     */
     private static final int PREFIX_SHARES = 250;
 
     private LinearizabilityChecker() {}

@@ -1,6 +1,7 @@
 package io.biplane.scenario.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.biplane.scenario.source.Note;
 
@@ -78,6 +79,20 @@ final class StepsOfClustersTest {
                         + " { server.shutdown.transactions.timeout: 1s } } } } }\n"
                         + "load: { kv: { workload: kv, virtual_cluster: main } }",
                 null);
+    }
+
+    @Test
+    void a_cluster_that_is_not_there_is_the_only_mistake() {
+        String text =
+                "scenario: s\nclusters: { e: { nodes: 3 }, w: { nodes: 3 } }\ntimeline: [{ at: 1s,"
+                        + " stall_actor: { node: x.n1, actor: virtual-clusters/main/kv-client } }]";
+
+        assertThatExceptionOfType(InvalidScenario.class)
+                .isThrownBy(() -> ScenarioFile.parse("test.yaml", text, Overrides.NONE))
+                .satisfies(invalid -> assertThat(invalid.problems())
+                        .singleElement()
+                        .asString()
+                        .contains("there is no cluster 'x'"));
     }
 
     /** @param expected a part of the errors or notes; null if there are none */

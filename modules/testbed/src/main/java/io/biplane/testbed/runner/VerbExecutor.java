@@ -239,7 +239,7 @@ final class VerbExecutor {
                 },
                 () -> {
                     if (isOver) {
-                        return;
+                        return; // still seeking: its outcome says so
                     }
                     seeking.remove(step.id());
                     Firing firing = new Firing(step, List.copyOf(sides), progress);

@@ -122,11 +122,6 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
         return !names.isEmpty() && names.size() == bound.size();
     }
 
-    /** Those of all clusters that are without problems, spare ones too. */
-    List<NodeSpec> machines() {
-        return bound.stream().flatMap(spec -> spec.nodes().stream()).toList();
-    }
-
     /** Full names of the spare machines of all. */
     List<String> spareMachines() {
         return names.stream()
