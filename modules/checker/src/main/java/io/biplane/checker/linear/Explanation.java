@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Puts into words why there is no linearization, with as few operations as possible. */
 final class Explanation {
@@ -58,8 +59,7 @@ final class Explanation {
         List<Operation> operations = conflict.operations();
         int others = prefix.size() - operations.size();
         StringBuilder text = new StringBuilder(opening(operations.size(), others));
-        operations.stream()
-                .limit(SPELLED_MAX)
+        spelled(operations, failure.guess)
                 .forEach(operation ->
                         text.append("  ").append(operation.describe()).append('\n'));
         if (operations.size() > SPELLED_MAX) {
@@ -91,6 +91,17 @@ final class Explanation {
                 operations,
                 new Evidence(List.of(), attempt, beside),
                 share.lastEvent());
+    }
+
+    /** Of too many, those that probably matter: the earliest of thousands say nothing. */
+    private static List<Operation> spelled(List<Operation> operations, List<Operation> guess) {
+        Set<Operation> chosen = ConflictShrinker.byIdentity(Stream.concat(
+                        guess.stream().filter(ConflictShrinker.byIdentity(operations)::contains),
+                        operations.stream())
+                .distinct()
+                .limit(SPELLED_MAX)
+                .toList());
+        return operations.stream().filter(chosen::contains).toList();
     }
 
     private static String opening(int count, int others) {
@@ -126,6 +137,11 @@ final class Explanation {
                 ? QuickRefutations.of(failure.model, conflict.forgotten())
                         .filter(found -> !found.text().isEmpty())
                 : Optional.empty();
+        if (sign.isEmpty() && failure.usesShortcuts && usesSigns && !conflict.isSmallest()) {
+            // Of the history as it is: what is forgotten would be counted as unknown.
+            sign = QuickRefutations.byCount(
+                    failure.model, Operations.prefix(failure.operations, failure.end));
+        }
         sign.ifPresent(found -> text.append(found.text()).append(";\n"));
         Part<S> part = new Part<>(failure.model, conflict.forgotten());
         SearchResult<S> result = new Search<>(part, false).run(limits);

@@ -37,10 +37,27 @@ final class Judge<S> {
     private final Model<S> model;
     /** Whether anything but the search is used. */
     private final boolean usesShortcuts;
+    /** Whether {@link QuickRefutations#byCount} is among the shortcuts. */
+    private final boolean counts;
 
     Judge(Model<S> model, boolean usesShortcuts) {
+        this(model, usesShortcuts, usesShortcuts);
+    }
+
+    private Judge(Model<S> model, boolean usesShortcuts, boolean counts) {
         this.model = model;
         this.usesShortcuts = usesShortcuts;
+        this.counts = counts;
+    }
+
+    /**
+     * The judge of the prefixes of a part that fails. Where a few operations show the failure, a
+     * count may show it some events sooner, and would take thousands of operations to explain.
+     */
+    Judge<S> ofPrefixes(List<Operation> operations) {
+        boolean isCounted =
+                counts && QuickRefutations.byCount(model, operations).isPresent();
+        return new Judge<>(model, usesShortcuts, isCounted);
     }
 
     /** What came out. */
@@ -107,6 +124,9 @@ final class Judge<S> {
         Part<S> part = new Part<>(model, operations); // first: it refuses what is not of the model
         Optional<QuickRefutations.Sign> sign =
                 usesShortcuts ? QuickRefutations.of(model, operations) : Optional.empty();
+        if (sign.isEmpty() && counts) {
+            sign = QuickRefutations.byCount(model, operations);
+        }
         if (sign.isPresent()) {
             return Result.fails(sign.get());
         }

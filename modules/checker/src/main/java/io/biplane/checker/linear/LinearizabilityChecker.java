@@ -90,7 +90,14 @@ public final class LinearizabilityChecker {
         if (result.answer() == Judge.Answer.UNKNOWN) {
             tally.gaveUp(subject(key), result.progress());
         } else if (result.answer() == Judge.Answer.FAILS) {
-            tally.failed(smallest(key, model, judge, operations, result, usesShortcuts, tally));
+            tally.failed(smallest(
+                    key,
+                    model,
+                    judge.ofPrefixes(operations),
+                    operations,
+                    result,
+                    usesShortcuts,
+                    tally));
         }
     }
 

@@ -17,8 +17,10 @@ import java.util.Optional;
  * elements, and a queue without its other elements is a queue. Source: A. Bouajjani, M. Emmi, C.
  * Enea and J. Hamza, On Reducing Linearizability to State Reachability, ICALP 2015, section 4.
  *
- * <p>If there is no such sign, nothing is known: elements enqueued twice are left out, and an empty
- * queue is refuted by single elements only.
+ * <p>A dequeue of unknown outcome may have taken any element that no other took, so these signs do
+ * not see losses behind one. {@link #loss} does, by counting.
+ *
+ * <p>If there is no sign, nothing is known: elements enqueued twice are left out.
  */
 final class QueueOrder {
     /** What is known of one element; mutable while it is collected. */
@@ -40,6 +42,8 @@ final class QueueOrder {
 
     private final Map<Object, Element> elements = new LinkedHashMap<>();
     private final List<Operation> empties = new ArrayList<>();
+    /** Dequeues of which nobody knows what they took, by invocation. */
+    private final List<Operation> unknown = new ArrayList<>();
 
     private QueueOrder(List<Operation> operations) {
         long taken = Operation.Span.NEVER;
@@ -47,7 +51,7 @@ final class QueueOrder {
             if (operation.f().equals("enqueue")) {
                 element(operation.input()).enqueues.add(operation);
             } else if (!operation.isOk()) {
-                // Nobody knows what it took.
+                unknown.add(operation);
                 taken = Math.min(taken, operation.span().invokeIndex());
             } else if (operation.output() instanceof Nil) {
                 empties.add(operation);
@@ -69,14 +73,75 @@ final class QueueOrder {
 
     /** Operations that cannot all be right; empty if there is no such sign. */
     static Optional<List<Operation>> conflict(List<Operation> operations) {
+        return of(operations)
+                .flatMap(order -> order.single().or(order::overtaken).or(order::notEmpty));
+    }
+
+    /**
+     * The first dequeue that has passed more elements which never leave than dequeues of unknown
+     * outcome can have taken, one each. That rests on the outcome of every other dequeue.
+     */
+    static Optional<QuickRefutations.Sign> loss(List<Operation> operations) {
+        return of(operations).flatMap(order -> order.firstLoss(operations));
+    }
+
+    private static Optional<QueueOrder> of(List<Operation> operations) {
         boolean areKnown = operations.stream()
                 .map(Operation::f)
                 .allMatch(f -> f.equals("enqueue") || f.equals("dequeue"));
-        if (!areKnown) {
-            return Optional.empty();
+        return areKnown ? Optional.of(new QueueOrder(operations)) : Optional.empty();
+    }
+
+    private Optional<QuickRefutations.Sign> firstLoss(List<Operation> operations) {
+        List<Operation> staying = present().stream()
+                .filter(element -> element.dequeues.isEmpty())
+                .map(Element::enqueue)
+                .toList();
+        List<Operation> dequeues = operations.stream()
+                .filter(operation -> operation.isOk() && operation.f().equals("dequeue"))
+                .sorted(Comparator.comparingLong(dequeue -> dequeue.span().returnIndex()))
+                .toList();
+        int takers = 0;
+        for (Operation dequeue : dequeues) {
+            while (takers < unknown.size() && !dequeue.isBefore(unknown.get(takers))) {
+                takers++;
+            }
+            Optional<Operation> behind = behind(dequeue);
+            if (takers < staying.size()
+                    && behind.filter(staying.get(takers)::isBefore).isPresent()) {
+                List<Operation> passed = staying.stream()
+                        .filter(one -> one.isBefore(behind.get()))
+                        .toList();
+                List<Operation> evidence = new ArrayList<>(List.of(dequeue, behind.get()));
+                evidence.addAll(passed.subList(0, takers + 1));
+                for (int i = dequeues.indexOf(dequeue) - 1; i >= 0; i--) {
+                    evidence.add(dequeues.get(i));
+                }
+                return Optional.of(new QuickRefutations.Sign(
+                        evidence.stream().distinct().toList(), words(dequeue, passed, takers)));
+            }
         }
-        QueueOrder order = new QueueOrder(operations);
-        return order.single().or(order::overtaken).or(order::notEmpty);
+        return Optional.empty();
+    }
+
+    /** All that came before this has left when a dequeue takes effect. */
+    private Optional<Operation> behind(Operation dequeue) {
+        return dequeue.output() instanceof Nil
+                ? Optional.of(dequeue)
+                : Optional.of(elements.get(dequeue.output()))
+                        .filter(Element::isPlain)
+                        .map(Element::enqueue);
+    }
+
+    private static String words(Operation dequeue, List<Operation> passed, int takers) {
+        Object first = passed.get(0).input();
+        return dequeue.describe() + " has passed "
+                + (passed.size() == 1
+                        ? first
+                        : passed.size() + " elements, from " + first + " to "
+                                + passed.get(passed.size() - 1).input())
+                + ", which no dequeue is known to have taken by then"
+                + (takers == 0 ? "" : "; those of unknown outcome can have taken " + takers);
     }
 
     /** One element by itself. */

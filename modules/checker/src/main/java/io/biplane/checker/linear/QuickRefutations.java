@@ -55,6 +55,11 @@ final class QuickRefutations {
                         .map(conflict -> new Sign(conflict.operations(), conflict.text()));
     }
 
+    /** A sign that rests on the outcomes of very many operations; empty as above. */
+    static Optional<Sign> byCount(Model<?> model, List<Operation> operations) {
+        return model instanceof QueueModel ? QueueOrder.loss(operations) : Optional.empty();
+    }
+
     private static Optional<io.biplane.checker.direct.Conflict> direct(
             Model<?> model, List<Operation> operations) throws ModelMismatchException {
         if (model instanceof MutexModel) {

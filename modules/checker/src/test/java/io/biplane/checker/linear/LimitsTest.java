@@ -21,14 +21,18 @@ import java.util.List;
 /** The worst case ends as unknown, inside its limits, the same way every time. */
 class LimitsTest {
     /** Even numbers that may have been added, in 2^40 ways, and a sum that is odd. */
-    private static List<Operation> explosive() throws Exception {
+    private static List<Event> explosiveEvents() {
         List<Event> events = new ArrayList<>();
         for (long process = 0; process < 40; process++) {
             add(events, process, EventType.INVOKE, "add", 2L << process);
         }
         add(events, 99, EventType.INVOKE, "read", Nil.NIL);
         add(events, 99, EventType.OK, "read", 1L);
-        return Operations.pair(events);
+        return events;
+    }
+
+    private static List<Operation> explosive() throws Exception {
+        return Operations.pair(explosiveEvents());
     }
 
     private static void add(
@@ -72,8 +76,24 @@ class LimitsTest {
         assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
     }
 
+    /** The second read is beyond any sum. Whether the first fits is the question without an end. */
+    @Test
+    void a_known_failure_does_not_wait_for_a_prefix_that_cannot_be_decided() throws Exception {
+        List<Event> events = explosiveEvents();
+        add(events, 99, EventType.INVOKE, "read", Nil.NIL);
+        add(events, 99, EventType.OK, "read", -1L);
+
+        Verdict verdict = LinearizabilityChecker.check(
+                Operations.pair(events), new CounterModel(), new Limits(5_000_000, 1L << 30));
+
+        assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
+        assertThat(verdict.facts()).containsEntry("smallest_prefix", false);
+        assertThat((Long) verdict.facts().get("steps")).isBetween(20_000L, 30_000L);
+    }
+
     /** For the mutants. */
     static void quick() throws Exception {
+        new LimitsTest().a_known_failure_does_not_wait_for_a_prefix_that_cannot_be_decided();
         new LimitsTest().what_fits_only_if_something_happens_twice_is_not_valid();
     }
 

@@ -19,6 +19,7 @@ import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -262,8 +263,31 @@ class LongHistoriesTest {
         }
     }
 
+    /** A search would have to try every moment at which each unknown dequeue took effect. */
+    @Test
+    void a_queue_that_loses_more_than_unknown_dequeues_can_have_taken_is_found() throws Exception {
+        List<Event> events = played(Subject.QUEUE, 2_000, new Dice(1));
+        for (long element = 1; element <= 500; element++) {
+            add(events, 9_999, EventType.INVOKE, "enqueue", -element);
+            add(events, 9_999, EventType.OK, "enqueue", -element);
+        }
+        add(events, 9_999, EventType.INVOKE, "dequeue", Nil.NIL);
+        add(events, 9_999, EventType.OK, "dequeue", -500L);
+
+        Verdict verdict = LinearizabilityChecker.check(
+                Operations.pair(events), new QueueModel(), new Limits(1_000_000, 64L << 20));
+
+        assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.INVALID);
+        assertThat(verdict.anomalies().get(0).lastEventIndex()).isEqualTo(events.size() - 1);
+        assertThat(verdict.toString())
+                .containsPattern("\n  process 9999 dequeue -> -500 ")
+                .containsPattern("has passed \\d+ elements, from \\d+ to -499, which no dequeue");
+    }
+
     /** For the mutants. */
     static void quick() throws Exception {
+        new LongHistoriesTest()
+                .a_queue_that_loses_more_than_unknown_dequeues_can_have_taken_is_found();
         for (Subject subject : Subject.values()) {
             judge(subject, 1_000, 3);
         }

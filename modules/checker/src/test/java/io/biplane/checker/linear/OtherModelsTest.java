@@ -71,6 +71,14 @@ class OtherModelsTest {
             : new RandomHistory.Question(
                     "dequeue", Nil.NIL, dice.chance(30) ? Nil.NIL : (Object) (long) dice.below(3));
 
+    /** Elements that differ, as the signs of a queue need them. */
+    private static final RandomHistory.Questions DISTINCT_QUEUE = (dice, number) -> dice.chance(60)
+            ? new RandomHistory.Question("enqueue", (long) number, Nil.NIL)
+            : new RandomHistory.Question(
+                    "dequeue",
+                    Nil.NIL,
+                    dice.chance(40) ? Nil.NIL : (Object) (long) dice.below(number + 1));
+
     private static final RandomHistory.Questions MAP = (dice, number) -> {
         long key = dice.below(2);
         long value = dice.below(2);
@@ -127,6 +135,16 @@ class OtherModelsTest {
                 Arguments.of("a crashed dequeue took it", queue, true, """
                         |-enqueue 1-|              |-dequeue:nil-|
                                       |-dequeue:1->"""),
+                Arguments.of("a crashed dequeue takes one element, not two", queue, false, """
+                        |-enqueue 1-| |-enqueue 2-| |-enqueue 3-| |-dequeue:3-|
+                                |-dequeue:1->"""),
+                Arguments.of("two crashed dequeues take two", queue, true, """
+                        |-enqueue 1-| |-enqueue 2-| |-enqueue 3-| |-dequeue:3-----------|
+                                |-dequeue:1->                        |-dequeue:2->"""),
+                Arguments.of("what came beside it need not be taken", queue, true, """
+                        |-enqueue 1-| |-enqueue 2----|   |-dequeue:3-|
+                        |-dequeue:1->
+                                        |-enqueue 3----|"""),
                 Arguments.of("set loses an element", set, false, """
                         |-add 1-| |-add 2-|
                                             |-read:1 3-|
@@ -217,6 +235,8 @@ class OtherModelsTest {
                 SetModel.whole(), NaiveObject.SET, SET, histories, seed + 1, false);
         AgainstBruteForceTest.compare(
                 new QueueModel(), NaiveObject.QUEUE, QUEUE, histories, seed + 2, false);
+        AgainstBruteForceTest.compare(
+                new QueueModel(), NaiveObject.QUEUE, DISTINCT_QUEUE, histories, seed + 4, false);
         AgainstBruteForceTest.compare(
                 new MapModel(), NaiveObject.MAP, MAP, histories, seed + 3, true);
     }

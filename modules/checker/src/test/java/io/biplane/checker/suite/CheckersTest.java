@@ -71,6 +71,7 @@ class CheckersTest {
             list-append | 1 | txn;[["append",1,1]];[["append",1,1]] / txn;[["r",1,null]];[["r",1,["1"]]] | read "1" from 1
             list-append | 1 | txn;[["append",1,1],["append",1,2]];[["append",1,1],["append",1,2]] / txn;[["r",1,null]];[["r",1,[1]]] | without 2, which T0
             kafka       | 0 | send;[["send",0,1]];[["send",0,[0,1]]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] / crash;null;null / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] |
+            kafka       | 0 | send;[["send",0,1]];[["send",0,[0,1]]] / debug-topic-partitions;[0];[0] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] |
             kafka       | 1 | send;[["send",0,1]];[["send",0,[0,1]]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] / poll;[["poll"]];[["poll",{"0":[[0,1]]}]] |
             """)
     void what_drivers_write_is_read_as_it_is_meant(
