@@ -2,6 +2,7 @@ package io.biplane.checker.domain;
 
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.history.Whole;
+import io.biplane.checker.model.BankModel;
 import io.biplane.checker.verdict.Verdict;
 
 import java.math.BigInteger;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
  * sums of anything else may be rounded, which is no fault of the bank.
  */
 public final class BankChecker {
+    /** Accounts that are named in a sentence. */
+    private static final int NAMED_MAX = 20;
+
     private BankChecker() {}
 
     /**
@@ -43,10 +48,14 @@ public final class BankChecker {
         Report report = new Report("bank");
         Expected expected = new Expected();
         expected.total = rules.total;
-        for (Operation read : operations) {
-            if (!read.isOk() || !reads.contains(read.f())) {
-                continue;
-            }
+        List<Operation> answered = operations.stream()
+                .filter(read -> read.isOk() && reads.contains(read.f()))
+                .toList();
+        int accountCount = rules.accounts.orElseGet(() -> answered.stream()
+                .mapToInt(read -> Row.allOf(read.output()).map(List::size).orElse(0))
+                .max()
+                .orElse(0));
+        for (Operation read : answered) {
             Optional<List<Row>> rows = Row.allOf(read.output());
             if (rows.isEmpty()) {
                 report.undecided(read.describe() + " is no list of [account, balance]");
@@ -60,11 +69,31 @@ public final class BankChecker {
                         + odd.get().key() + "; balances must be whole numbers");
                 continue;
             }
+            if (asksForSome(read, rows.get(), accountCount)) {
+                report.undecided(
+                        read.describe() + " asks for some accounts; linear-bank judges such reads");
+                continue;
+            }
             report.judged();
             judge(read, rows.get(), rules, expected, report);
         }
+        if (expected.accounts.filter(Set::isEmpty).isPresent()) {
+            report.undecided("no read shows an account");
+        }
         expected.total.ifPresent(total -> report.fact("total", total));
         return report.verdict("reads of all accounts");
+    }
+
+    /** Whether a read shows fewer accounts than there are because it has asked for just those. */
+    private static boolean asksForSome(Operation read, List<Row> rows, int accountCount) {
+        return read.input() instanceof List<?> asked
+                && !asked.isEmpty()
+                && rows.size() < accountCount
+                && accounts(asked.stream()).equals(accounts(rows.stream().map(Row::key)));
+    }
+
+    private static Set<Object> accounts(Stream<?> names) {
+        return new LinkedHashSet<>(names.map(BankModel::account).toList());
     }
 
     private static void judge(
@@ -86,27 +115,27 @@ public final class BankChecker {
                 return;
             }
         }
-        Set<Object> accounts = new LinkedHashSet<>(rows.stream().map(Row::key).toList());
+        Set<Object> accounts = accounts(rows.stream().map(Row::key));
         boolean isCounted =
                 rules.accounts.map(count -> count == accounts.size()).orElse(true);
         if (!isCounted || !expected.accounts.map(accounts::equals).orElse(true)) {
-            String others = isCounted
-                    ? "the accounts " + expected.accounts.get() + " of "
-                            + expected.by.orElseThrow().describe()
-                    : rules.accounts.get() + " accounts";
-            Optional<Operation> other = expected.by.filter(any -> isCounted);
-            broken(report, "wrong-accounts", read, other, "shows " + accounts + ", not " + others);
+            Supplier<String> what = () -> isCounted
+                    ? difference(accounts, expected)
+                    : "shows " + accounts.size() + " accounts, not " + rules.accounts.get();
+            broken(report, "wrong-accounts", read, expected.by.filter(any -> isCounted), what);
             return;
         }
         if (!expected.total.map(sum::equals).orElse(true)) {
             Optional<Operation> other = expected.by.filter(any -> rules.total.isEmpty());
-            String whose = other.map(by -> "but " + by.describe() + " one of").orElse("expected");
+            BigInteger total = sum;
             broken(
                     report,
                     "wrong-total",
                     read,
                     other,
-                    "shows a total of " + sum + ", " + whose + " " + expected.total.get());
+                    () -> "shows a total of " + total + ", "
+                            + other.map(by -> "but " + by.describe() + " one of")
+                                    .orElse("expected") + " " + expected.total.get());
             return;
         }
         if (expected.by.isEmpty()) {
@@ -116,14 +145,39 @@ public final class BankChecker {
         }
     }
 
+    private static String difference(Set<Object> accounts, Expected expected) {
+        Set<Object> all = expected.accounts.orElseThrow();
+        String lacking = without(all, accounts, "lacks ");
+        String more = without(accounts, all, "has ");
+        return lacking + (lacking.isEmpty() || more.isEmpty() ? "" : " and ") + more + ", unlike "
+                + expected.by.orElseThrow().describe();
+    }
+
+    private static String without(Set<Object> some, Set<Object> others, String verb) {
+        List<String> rest = some.stream()
+                .filter(one -> !others.contains(one))
+                .map(String::valueOf)
+                .toList();
+        return rest.isEmpty()
+                ? ""
+                : verb
+                        + (rest.size() == 1 ? "the account " : "the accounts ")
+                        + String.join(", ", rest.subList(0, Math.min(rest.size(), NAMED_MAX)))
+                        + (rest.size() > NAMED_MAX ? ", … (" + rest.size() + ")" : "");
+    }
+
     private static void broken(Report report, String kind, Operation read, String what) {
-        broken(report, kind, read, Optional.empty(), what);
+        broken(report, kind, read, Optional.empty(), () -> what);
     }
 
     /** @param other the read that it contradicts, if it contradicts no rule */
     private static void broken(
-            Report report, String kind, Operation read, Optional<Operation> other, String what) {
+            Report report,
+            String kind,
+            Operation read,
+            Optional<Operation> other,
+            Supplier<String> what) {
         List<Operation> both = Stream.concat(Stream.of(read), other.stream()).toList();
-        report.broken(kind, "", read.describe() + "\n" + what, both);
+        report.broken(kind, "", () -> read.describe() + "\n" + what.get(), both);
     }
 }

@@ -56,7 +56,7 @@ public final class LongForkChecker {
         Map<Object, Integer> numbers = new LinkedHashMap<>();
         Map<Object, Object> values = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            if (!operation.isOk() || !operation.f().equals("read")) {
+            if (!operation.isOk() || !operation.isRead()) {
                 continue;
             }
             Optional<List<Row>> rows = Row.allOf(operation.output());

@@ -19,7 +19,7 @@ public final class SequentialChecker {
     public static Verdict check(List<Operation> operations) {
         Report report = new Report("sequential");
         for (Operation read : operations) {
-            if (!read.isOk() || !read.f().equals("read")) {
+            if (!read.isOk() || !read.isRead()) {
                 continue;
             }
             Optional<List<Row>> rows = Row.allOf(read.output());

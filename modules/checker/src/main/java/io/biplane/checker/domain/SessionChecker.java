@@ -37,7 +37,7 @@ public final class SessionChecker {
         Map<Place, Known> known = new LinkedHashMap<>();
         for (Operation operation : operations) {
             boolean isWrite = operation.f().equals("write");
-            if (!operation.isOk() || !isWrite && !operation.f().equals("read")) {
+            if (!operation.isOk() || !isWrite && !operation.isRead()) {
                 continue;
             }
             Optional<Row> row = Row.of(isWrite ? operation.input() : operation.output())

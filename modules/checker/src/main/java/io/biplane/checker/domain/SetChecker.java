@@ -106,7 +106,7 @@ public final class SetChecker {
                 }
                 element(elements, operation.input())
                         .add(isUnclear ? operation.forgotten() : operation);
-            } else if (!operation.f().equals("read")) {
+            } else if (!operation.isRead()) {
                 report.undecided(operation.describe() + " is neither add nor read");
                 return report.verdict("reads");
             } else if (operation.isOk() && operation.output() instanceof Collection<?>) {

@@ -51,6 +51,11 @@ public record Operation(
         return outcome != EventType.FAIL;
     }
 
+    /** Whether it is a {@code read}, be it the one behind a run. */
+    public boolean isRead() {
+        return f.equals("read") || f.equals(FINAL_READ);
+    }
+
     /** Whether it is acknowledged with {@code false}, as a driver may tell of a refusal. */
     public boolean isOkButFalse() {
         return isOk() && Boolean.FALSE.equals(output) && !output.equals(input);

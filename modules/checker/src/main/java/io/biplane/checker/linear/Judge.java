@@ -15,9 +15,10 @@ import java.util.Set;
  * Decides one part by the cheapest means that can: zones for registers with unique values, signs
  * that something is wrong or, for some objects, that nothing is, a search.
  *
- * <p>A search that does not end soon is first tried with operations of unknown outcome that may
- * take effect any number of times: that has far fewer configurations, and what fails there fails in
- * earnest. Only then it goes on to its limits.
+ * <p>A search that does not end soon is tried in two ways that have far fewer configurations.
+ * Operations of unknown outcome take effect soon or never: what fits there fits in earnest. They
+ * may take effect any number of times: what fails there fails in earnest. Only then it goes on to
+ * its limits.
  *
  * @param <S> the model's states
  */
@@ -143,6 +144,13 @@ final class Judge<S> {
         Limits first = new Limits(Math.min(share, enough), limits.memoryBytesMax());
         SearchResult<S> result = new Search<>(part, false).run(first);
         long steps = result.steps();
+        if (result instanceof SearchResult.GaveUp<S>) {
+            Result soon = soonOrNever(part, new Limits(share, limits.memoryBytesMax()));
+            steps += soon.steps();
+            if (soon.answer() == Answer.FITS) {
+                return Result.fits(steps, false);
+            }
+        }
         boolean isRelaxed = false;
         if (result instanceof SearchResult.GaveUp<S> && part.unknownCount > 0) {
             SearchResult<S> relaxed =
@@ -168,6 +176,23 @@ final class Judge<S> {
         String progress = "fits up to event " + gaveUp.event() + " of " + part.events.length
                 + ", then " + gaveUp.limit(limits) + " was reached";
         return Result.unknown(steps, progress);
+    }
+
+    /** Fits or is unknown: by ever more of the last unknown operations, while that is decided. */
+    static <S> Result soonOrNever(Part<S> part, Limits limits) {
+        long steps = 0;
+        for (int recent = 1; recent < part.unknownCount && steps < limits.stepsMax(); recent *= 2) {
+            SearchResult<S> result = Search.ofRecent(part, recent)
+                    .run(new Limits(limits.stepsMax() - steps, limits.memoryBytesMax()));
+            steps += result.steps();
+            if (result instanceof SearchResult.Found<S>) {
+                return Result.fits(steps, false);
+            }
+            if (result instanceof SearchResult.GaveUp<S>) {
+                break;
+            }
+        }
+        return Result.unknown(steps, "");
     }
 
     /** What fits nowhere, and what brought the states it finds. */

@@ -24,6 +24,7 @@ import java.util.function.ToLongFunction;
 final class Part<S> {
     final S initial;
     final ToLongFunction<S> stateBytes;
+    final int transitionCost;
     final List<Operation> operations;
     final List<Transition<S>> transitions;
     /** In real-time order: operation i's invocation as i, its return as ~i. */
@@ -40,6 +41,10 @@ final class Part<S> {
     final int[] firstBits;
     /** Bits of all questions. */
     final int unknownCount;
+    /** The operations of unknown outcome, by invocation. */
+    final int[] unknowns;
+    /** Per operation of unknown outcome where it stands among those. */
+    final int[] unknownPlaces;
     /** Per operation; empty if the model has no idea. */
     final long[] ranks;
     /** Per operation where it returns among the events; {@code Integer.MAX_VALUE} for never. */
@@ -54,6 +59,7 @@ final class Part<S> {
         Model<S> model = general.knowing(pruned);
         this.initial = model.initial();
         this.stateBytes = model::stateBytes;
+        this.transitionCost = model.transitionCost();
         this.operations = new ArrayList<>(possible.size());
         this.transitions = new ArrayList<>(possible.size());
         for (Operation operation : pruned) {
@@ -76,6 +82,13 @@ final class Part<S> {
             bits += members.get(kind).length;
         }
         this.unknownCount = bits;
+        this.unknowns = Arrays.stream(events)
+                .filter(event -> event >= 0 && kinds[event] >= 0)
+                .toArray();
+        this.unknownPlaces = new int[operations.size()];
+        for (int place = 0; place < unknowns.length; place++) {
+            unknownPlaces[unknowns[place]] = place;
+        }
         this.ranks = model.ranks(operations);
         this.returnsAt = new int[operations.size()];
         Arrays.fill(returnsAt, Integer.MAX_VALUE);

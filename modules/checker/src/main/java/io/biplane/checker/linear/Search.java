@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * The search for a linearization of one part.
@@ -31,6 +32,9 @@ import java.util.Optional;
  * configuration is entered once. When all fail, the furthest event reached is the end of the
  * smallest failing prefix.
  *
+ * <p>Operations of unknown outcome pile up, and so do their subsets. A search {@link #ofRecent}
+ * forgets all but the last few, which keeps it linear in the events.
+ *
  * @param <S> the model's states
  */
 final class Search<S> {
@@ -45,6 +49,9 @@ final class Search<S> {
 
     private final Part<S> part;
     private final boolean isRelaxed;
+    /** How many of the last unknown operations may take effect; 0 for all. */
+    private final int recent;
+
     private final Window window;
     /** Words of the bits of operations that return; those of unknown ones come after them. */
     private final int slotWords;
@@ -97,12 +104,25 @@ final class Search<S> {
      *     is no linearization if this finds none, and nothing is known if it does
      */
     Search(Part<S> part, boolean isRelaxed) {
+        this(part, isRelaxed, 0);
+    }
+
+    private Search(Part<S> part, boolean isRelaxed, int recent) {
         this.part = part;
+        this.recent = recent;
         this.isRelaxed = isRelaxed;
         this.window = new Window(part);
         this.slotWords = (part.slotCount + 63) / 64;
-        this.unknownWords = isRelaxed ? 0 : (part.unknownCount + 63) / 64;
+        this.unknownWords = isRelaxed ? 0 : ((recent > 0 ? recent : part.unknownCount) + 63) / 64;
         this.visited = new ConfigurationSet(slotWords, unknownWords);
+    }
+
+    /**
+     * A search in which an unknown operation takes effect before so many others are invoked, or
+     * never. What it finds is a linearization; nothing is known if it finds none.
+     */
+    static <S> Search<S> ofRecent(Part<S> part, int recent) {
+        return new Search<>(part, false, recent);
     }
 
     SearchResult<S> run(Limits limits) {
@@ -155,6 +175,8 @@ final class Search<S> {
             }
             if (event < 0) {
                 clear(bits, part.slots[~event]);
+            } else if (recent > 0 && part.kinds[event] >= 0) {
+                clear(bits, recentBit(event));
             }
             window.forward();
         }
@@ -223,21 +245,47 @@ final class Search<S> {
     /** The operations to linearize next. */
     private int[] candidates(int returning, int state, long[] bits) {
         Candidates<S> candidates = new Candidates<>(part, returning);
-        steps += window.slotCount() + window.kindCount();
+        steps += window.slotCount();
         for (int slot = 0; slot < window.slotCount(); slot++) {
             int operation = window.pending(slot);
             if (operation >= 0 && !isSet(bits, slot)) {
                 consider(operation, returning, state, candidates);
             }
         }
-        for (int kind = 0; kind < window.kindCount(); kind++) {
-            int used = used(kind, window.asked(kind), bits);
-            if (used < window.asked(kind)) {
-                consider(part.members.get(kind)[used], returning, state, candidates);
-            }
+        IntConsumer unknown = operation -> consider(operation, returning, state, candidates);
+        if (recent > 0) {
+            eachRecent(bits, unknown);
+        } else {
+            oneOfEachKind(bits, unknown);
         }
         steps += candidates.comparisons();
         return candidates.inOrder();
+    }
+
+    private void oneOfEachKind(long[] bits, IntConsumer unused) {
+        steps += window.kindCount();
+        for (int kind = 0; kind < window.kindCount(); kind++) {
+            int used = used(kind, window.asked(kind), bits);
+            if (used < window.asked(kind)) {
+                unused.accept(part.members.get(kind)[used]);
+            }
+        }
+    }
+
+    /** The newest first. */
+    private void eachRecent(long[] bits, IntConsumer unused) {
+        steps += recent;
+        int end = window.unknownCount();
+        for (int i = end - 1; i >= Math.max(0, end - recent); i--) {
+            if (!isSet(bits, recentBit(part.unknowns[i]))) {
+                unused.accept(part.unknowns[i]);
+            }
+        }
+    }
+
+    /** An unknown operation takes over the bit of the one that is forgotten for it. */
+    private int recentBit(int operation) {
+        return 64 * slotWords + part.unknownPlaces[operation] % recent;
     }
 
     /** States are only kept once they are entered: most of these never are. */
@@ -271,6 +319,9 @@ final class Search<S> {
         int kind = part.kinds[operation];
         if (kind >= 0 && isRelaxed) {
             return -1;
+        }
+        if (kind >= 0 && recent > 0) {
+            return recentBit(operation);
         }
         return kind < 0
                 ? part.slots[operation]
@@ -317,7 +368,8 @@ final class Search<S> {
         if (id == costs.length) {
             costs = Arrays.copyOf(costs, 2 * id);
         }
-        costs[id] = (int) Math.min(Integer.MAX_VALUE, 1 + (bytes - 1) / COST_BYTES);
+        costs[id] = (int)
+                Math.min(Integer.MAX_VALUE, part.transitionCost * (1 + (bytes - 1) / COST_BYTES));
         return id;
     }
 

@@ -83,17 +83,24 @@ final class SetOrder {
 
     /** One element by itself. */
     private Optional<QuickRefutations.Sign> single(List<Operation> operations) {
+        List<Object> staying = elements.keySet().stream()
+                .filter(name -> !element(name).isRemoved && element(name).surely.isPresent())
+                .sorted(Comparator.comparingLong(
+                        name -> element(name).surely.orElseThrow().span().returnIndex()))
+                .toList();
         for (Read read : reads) {
             for (Object name : read.elements) {
                 if (isUnexplained(name, read.operation)) {
                     return Optional.of(unexplained(name, read.operation));
                 }
             }
-            for (Map.Entry<Object, Element> entry : elements.entrySet()) {
-                if (!read.elements.contains(entry.getKey())
-                        && isSurelyThere(entry.getKey(), read.operation)) {
-                    return Optional.of(lost(entry.getKey(), read.operation));
-                }
+            // No more of them are looked at than the read shows.
+            Optional<Object> lost = staying.stream()
+                    .takeWhile(name -> isSurelyThere(name, read.operation))
+                    .filter(name -> !read.elements.contains(name))
+                    .findFirst();
+            if (lost.isPresent()) {
+                return Optional.of(lost(lost.get(), read.operation));
             }
         }
         for (Operation operation : operations) {

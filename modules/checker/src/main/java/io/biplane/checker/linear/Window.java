@@ -14,6 +14,8 @@ final class Window {
     private final int[] asked;
     /** Questions asked so far; those from here on were not. */
     private int kindCount;
+    /** Operations of unknown outcome invoked so far. */
+    private int unknownCount;
     /** Events before this one have been taken in. */
     private int at;
 
@@ -47,6 +49,11 @@ final class Window {
         return kindCount;
     }
 
+    /** Operations of unknown outcome invoked so far. */
+    int unknownCount() {
+        return unknownCount;
+    }
+
     /** Takes in the next event. */
     void forward() {
         int event = part.events[at++];
@@ -54,8 +61,11 @@ final class Window {
             pending[part.slots[~event]] = -1;
         } else if (part.slots[event] >= 0) {
             pending[part.slots[event]] = event;
-        } else if (asked[part.kinds[event]]++ == 0) {
-            kindCount++;
+        } else {
+            unknownCount++;
+            if (asked[part.kinds[event]]++ == 0) {
+                kindCount++;
+            }
         }
     }
 
@@ -67,8 +77,11 @@ final class Window {
                 pending[part.slots[~event]] = ~event;
             } else if (part.slots[event] >= 0) {
                 pending[part.slots[event]] = -1;
-            } else if (--asked[part.kinds[event]] == 0) {
-                kindCount--;
+            } else {
+                unknownCount--;
+                if (--asked[part.kinds[event]] == 0) {
+                    kindCount--;
+                }
             }
         }
     }

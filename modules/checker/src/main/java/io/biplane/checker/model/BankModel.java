@@ -6,6 +6,7 @@ import io.biplane.checker.history.Whole;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,27 +59,51 @@ public final class BankModel implements Model<BankModel.Balances> {
     /** What all accounts have, in the order of their names. */
     public static final class Balances {
         private final Map<Object, Integer> places;
-        private final List<Account> accounts;
+        /** Not changed; shares those accounts with the state before that an operation has left. */
+        private final Account[] accounts;
 
-        private Balances(Map<Object, Integer> places, List<Account> accounts) {
+        private final int hash;
+
+        private Balances(Map<Object, Integer> places, Account[] accounts) {
             this.places = places;
-            this.accounts = List.copyOf(accounts);
+            this.accounts = accounts;
+            int sum = 0;
+            for (int place = 0; place < accounts.length; place++) {
+                sum += share(place, accounts[place]);
+            }
+            this.hash = sum;
+        }
+
+        /** The state with one account changed. */
+        private Balances(Balances before, int place, Account account) {
+            this.places = before.places;
+            this.accounts = before.accounts.clone();
+            this.accounts[place] = account;
+            this.hash = before.hash - share(place, before.accounts[place]) + share(place, account);
+        }
+
+        /** Mixed, or all states of one total would have few hashes. */
+        private static int share(int place, Account account) {
+            long mixed = ((long) place << 32 ^ account.amount.longValue()) * 0x9E3779B97F4A7C15L;
+            return Long.hashCode((mixed ^ mixed >>> 32) * 0xD6E8FEB86659FD93L);
         }
 
         @Override
         public boolean equals(Object object) {
-            return object instanceof Balances other && accounts.equals(other.accounts);
+            return object instanceof Balances other
+                    && hash == other.hash
+                    && Arrays.equals(accounts, other.accounts);
         }
 
         @Override
         public int hashCode() {
-            return accounts.hashCode();
+            return hash;
         }
 
         @Override
         public String toString() {
             List<String> texts = new ArrayList<>();
-            places.forEach((name, place) -> texts.add(name + "=" + accounts.get(place)));
+            places.forEach((name, place) -> texts.add(name + "=" + accounts[place]));
             return "{" + String.join(", ", texts) + "}";
         }
     }
@@ -156,7 +181,8 @@ public final class BankModel implements Model<BankModel.Balances> {
         return Optional.of(balances);
     }
 
-    private static Object account(Object name) {
+    /** An account as it is compared: one named by a number is the one of that text. */
+    public static Object account(Object name) {
         return name instanceof Long number ? number.toString() : name;
     }
 
@@ -179,7 +205,7 @@ public final class BankModel implements Model<BankModel.Balances> {
                             ? Account.OPEN
                             : Account.of(rules.first.getOrDefault(name, BigInteger.ZERO)));
         }
-        return new Balances(places, accounts);
+        return new Balances(places, accounts.toArray(Account[]::new));
     }
 
     @Override
@@ -204,33 +230,34 @@ public final class BankModel implements Model<BankModel.Balances> {
         if (!places.containsKey(transfer.from) || !places.containsKey(transfer.to)) {
             return Optional.empty();
         }
-        List<Account> after = new ArrayList<>(state.accounts);
         int from = places.get(transfer.from);
-        Account less = after.get(from).plus(transfer.amount.negate());
+        Account less = state.accounts[from].plus(transfer.amount.negate());
         if (!rules.allowsNegative && less.isKnown && less.amount.signum() < 0) {
             return Optional.empty();
         }
-        after.set(from, less);
+        Balances taken = new Balances(state, from, less);
         int to = places.get(transfer.to);
-        after.set(to, after.get(to).plus(transfer.amount));
-        return !less.isKnown && exceedsTotal(after)
+        Balances after = new Balances(taken, to, taken.accounts[to].plus(transfer.amount));
+        return !less.isKnown && exceedsTotal(after.accounts)
                 ? Optional.empty()
-                : Optional.of(new Balances(places, after));
+                : Optional.of(after);
     }
 
     /** What a read shows is known from then on. */
     private Optional<Balances> shown(Balances state, Map<Object, BigInteger> seen) {
-        List<Account> after = new ArrayList<>(state.accounts);
-        boolean isNew = false;
+        Account[] after = state.accounts;
         for (Map.Entry<Object, BigInteger> row : seen.entrySet()) {
             int place = places.get(row.getKey());
-            Account account = after.get(place);
+            Account account = after[place];
             if (!account.shows(row.getValue(), rules.allowsNegative)) {
                 return Optional.empty();
             }
-            isNew |= !account.isKnown;
-            after.set(place, Account.of(row.getValue()));
+            if (!account.isKnown) {
+                after = after == state.accounts ? after.clone() : after;
+                after[place] = Account.of(row.getValue());
+            }
         }
+        boolean isNew = after != state.accounts;
         if (isNew && exceedsTotal(after)) {
             return Optional.empty();
         }
@@ -241,10 +268,10 @@ public final class BankModel implements Model<BankModel.Balances> {
      * Whether the accounts have more than all together, though those that are not known have the
      * least that they can. That they have less says nothing: there may be more accounts.
      */
-    private boolean exceedsTotal(List<Account> accounts) {
+    private boolean exceedsTotal(Account[] accounts) {
         return !rules.allowsNegative
                 && rules.total
-                        .filter(total -> accounts.stream()
+                        .filter(total -> Arrays.stream(accounts)
                                         .map(account -> account.amount.subtract(account.least))
                                         .reduce(BigInteger.ZERO, BigInteger::add)
                                         .compareTo(total)
@@ -289,9 +316,16 @@ public final class BankModel implements Model<BankModel.Balances> {
         return balances.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     }
 
+    /** Measured: sums of any size, and accounts looked up by name. */
+    @Override
+    public int transitionCost() {
+        return 6;
+    }
+
     @Override
     public long stateBytes(Balances state) {
-        return 64 + 48L * state.accounts.size();
+        // A transfer makes two accounts; the others are references.
+        return 320 + 8L * state.accounts.length;
     }
 
     /** Money moved. */

@@ -73,6 +73,13 @@ public interface Model<S> {
         return new long[0];
     }
 
+    /**
+     * How many times as long as one of a register a transition of a small state takes; 1 or more.
+     */
+    default int transitionCost() {
+        return 1;
+    }
+
     /** Roughly the bytes a state holds on to, for the search's memory limit. */
     default long stateBytes(S state) {
         return 128;

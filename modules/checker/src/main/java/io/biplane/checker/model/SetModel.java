@@ -130,7 +130,9 @@ public final class SetModel implements Model<SetState> {
     private Transition<SetState> change(Operation operation, boolean isAdd)
             throws ModelMismatchException {
         Object element = operation.input();
-        boolean tells = operation.isOk() && operation.output() instanceof Boolean;
+        boolean tells = operation.isOk()
+                && operation.output() instanceof Boolean
+                && !operation.output().equals(element);
         boolean told = tells && flag(operation);
         return state -> {
             boolean changes = state.contains(element) != isAdd;

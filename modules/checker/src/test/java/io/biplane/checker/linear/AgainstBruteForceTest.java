@@ -116,6 +116,11 @@ class AgainstBruteForceTest {
             assertThat(hurried.validity())
                     .as(() -> text(operations, hurried))
                     .isIn(answer, Validity.UNKNOWN);
+            if (!expected && verdict.facts().get("parts").equals(1L)) {
+                assertThat(soonOrNever(operations, model))
+                        .as(() -> text(operations, verdict))
+                        .isEqualTo(Judge.Answer.UNKNOWN);
+            }
             if (!expected) {
                 checkPrefix(operations, object, verdict, isSplit);
                 checkConflict(operations, object, verdict, isSplit);
@@ -126,6 +131,13 @@ class AgainstBruteForceTest {
         }
         // Both answers must be common, or the comparison shows nothing.
         assertThat(valid).isBetween(histories / 20, histories * 19 / 20);
+    }
+
+    private static Judge.Answer soonOrNever(List<Operation> operations, Model<?> model)
+            throws Exception {
+        List<Operation> possible =
+                operations.stream().filter(Operation::isPossible).toList();
+        return Judge.soonOrNever(new Part<>(model, possible), Limits.DEFAULT).answer();
     }
 
     /**

@@ -76,6 +76,12 @@ class CheckersTest {
             """)
     void what_drivers_write_is_read_as_it_is_meant(
             String name, int exitCode, String rows, String words) throws Exception {
+        assertThat(Detection.of(judged(name, exitCode, rows, words)))
+                .contains(name.replace("linear-", ""));
+    }
+
+    private static List<Operation> judged(String name, int exitCode, String rows, String words)
+            throws Exception {
         StringBuilder text = new StringBuilder();
         for (String row : rows.split(" / ", -1)) {
             String[] parts = row.split(";", -1);
@@ -91,7 +97,26 @@ class CheckersTest {
 
         assertThat(verdict.validity().exitCode()).as(verdict.toString()).isEqualTo(exitCode);
         assertThat(verdict.toString()).contains(words == null ? "" : words);
-        assertThat(Detection.of(operations)).contains(name.replace("linear-", ""));
+        return operations;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            session    | 1 | write;[1,5];[1,5] / read-final;[1];[1,2]                    | does-not-read-own-write
+            sequential | 1 | read;null;[[2,1],[1,1]] / read-final;null;[[2,1],[1,null]]  | out-of-order
+            long-fork  | 1 | read;null;[[1,1],[2,null]] / read-final;null;[[1,null],[2,1]] |
+            set        | 1 | add;1;1 / add;2;2 / read-final;null;[2]                     | lost
+            linear-set | 0 | add;false;false / read;null;[false]                         |
+            bank       | 0 | read;null;[[0,5],[1,5]] / read;null;{"0":5,"1":5}           |
+            bank       | 3 | read;null;[[0,5],[1,5]] / read;[0];[[0,5]]                  | asks for some accounts
+            bank       | 3 | read;[0];[[0,5]] / read;null;[[0,5],[1,5]]                  | asks for some accounts
+            bank       | 1 | read;null;[[0,5],[1,5]] / read;[0,1];[[0,10]]               | lacks the account 1, unlike
+            bank       | 1 | read;null;[[0,5],[1,5]] / read;null;[[2,5],[3,5]]           | lacks the accounts 0, 1 and has the accounts 2, 3
+            bank       | 3 | transfer;[0,1,1];[0,1,1] / read;null;[]                     | no read shows an account
+            """)
+    void a_read_is_judged_by_what_it_has_asked(String name, int exitCode, String rows, String words)
+            throws Exception {
+        judged(name, exitCode, rows, words);
     }
 
     private static List<Operation> read(String file) throws Exception {
