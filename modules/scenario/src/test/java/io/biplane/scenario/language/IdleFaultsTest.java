@@ -30,6 +30,28 @@ final class IdleFaultsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dead(n3)             | 5m  | kill: n3 | server.time_until_store_dead, 300s by default
+            dead(n3)             | 6m  | kill: n3 |
+            dead(n3)             | 1m  | set_setting: { virtual_cluster: system, setting: server.time_until_store_dead, value: 75s } | at least
+            dead(n3)             | 2m  | set_setting: { virtual_cluster: system, setting: server.time_until_store_dead, value: 75s } |
+            all_binaries(24.2)   | 1m  | kill: n3 | never holds: the newest binary in this scenario is 24.1
+            finalized(main 24.2) | 1m  | kill: n3 | never holds
+            all_binaries(24.2)   | 1m  | upgrade_binary: { node: all_nodes, version: "24.2" } |
+            """)
+    void a_state_that_no_run_comes_to_is_noted(
+            String state, String horizon, String step, String words) throws Exception {
+        String text = "scenario: s\nclusters: { e: { nodes: 3, version: '24.1' } }\nhorizon: "
+                + horizon + "\ntimeline: [{ at: 1s, " + step + " }, { when: " + state
+                + ", mark: there }]";
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(words == null ? 0 : 1)
+                .allMatch(note -> note.contains(words));
+    }
+
+    @ParameterizedTest
     @CsvSource({"n3, 1", "all_nodes, 1", "n4, 0"})
     void waiting_for_a_node_that_is_live_from_the_beginning_is_noted(String node, int notes)
             throws Exception {

@@ -64,6 +64,21 @@ class ForkTest {
     }
 
     @Test
+    void a_step_that_waits_until_behind_the_mark_is_drawn_by_each_seed() throws Exception {
+        String late =
+                "  - { after: away, wait: 1500ms..2s, id: late, slow_cpu: { node: n1, factor: 2 }, for: 1ms..90ms }\n";
+        String soon = late.replace("late", "soon").replace("1500ms..2s", "1ms..1s");
+        ScenarioFile forked = file(TEXT + late + soon + FROM);
+        Scenario one = forked.scenarios(1).get(0);
+        Scenario other = forked.scenarios(2).get(0);
+
+        assertThat(one.steps("late").get(0).forNanos())
+                .isNotEqualTo(other.steps("late").get(0).forNanos());
+        assertThat(one.steps("soon")).isEqualTo(other.steps("soon"));
+        assertThat(digests(forked, 1).get(0)).isEqualTo(digests(forked, 2).get(0));
+    }
+
+    @Test
     void futures_differ_though_no_step_does() throws Exception {
         ScenarioFile forked = file(TEXT + FROM + "\nfaults: none");
         List<Long> one = digests(forked, 1);

@@ -101,7 +101,7 @@ final class TimelineBinder {
         if (timed && delayed) {
             report(
                     step.position(StepKeys.WAIT),
-                    "'wait' goes with 'when' and 'after', not with 'at'");
+                    "'wait' goes with 'when' and 'after', not with 'at' or 'every'");
         }
         if (step.has(StepKeys.BETWEEN)) {
             report(step.position(StepKeys.BETWEEN), "'between' goes with 'every'");

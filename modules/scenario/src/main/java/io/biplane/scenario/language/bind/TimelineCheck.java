@@ -19,6 +19,10 @@ import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.settings.registry.SettingDefinition;
+import io.biplane.settings.registry.SettingNames;
+import io.biplane.settings.registry.SettingText;
+import io.biplane.settings.registry.SettingsRegistry;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -86,6 +90,69 @@ final class TimelineCheck {
         }
         List<TimelineStep> all = Stream.concat(steps.stream(), beside.stream()).toList();
         steps.forEach(step -> checkVersion(step, clusters, all));
+        List<ClusterSpec> specs = clusters.names().stream()
+                .flatMap(names -> clusters.spec(names).stream())
+                .toList();
+        for (TimelineStep step : steps) {
+            if (step.trigger() instanceof StepTrigger.When when && !specs.isEmpty()) {
+                checkCondition(when.condition(), specs, all);
+            }
+        }
+    }
+
+    /** What no run of the file can come to. Not a mistake: a test may add steps of its own. */
+    private void checkCondition(
+            Condition condition, List<ClusterSpec> specs, List<TimelineStep> all) {
+        Optional<ClusterVersion> wanted = condition instanceof Condition.Finalized finalized
+                ? finalized.version()
+                : condition instanceof Condition.AllBinaries binaries
+                        ? Optional.of(binaries.version())
+                        : Optional.empty();
+        ClusterVersion highest = highest(specs, all);
+        if (wanted.isPresent() && !highest.isAtLeast(wanted.get())) {
+            note(
+                    condition.position(),
+                    condition + " never holds: the newest binary in this scenario is " + highest,
+                    "add a step with 'upgrade_binary'");
+        }
+        if (condition instanceof Condition.Node node && node.state() == Condition.NodeState.DEAD) {
+            checkDead(node, specs, all);
+        }
+    }
+
+    private void checkDead(Condition.Node dead, List<ClusterSpec> specs, List<TimelineStep> all) {
+        String setting = SettingNames.STORE_DEAD;
+        boolean isSet = specs.stream()
+                        .flatMap(spec -> spec.settings().stream())
+                        .anyMatch(one -> one.name().equals(setting))
+                || all.stream()
+                        .map(TimelineStep::verb)
+                        .anyMatch(verb -> verb instanceof AdminVerb.SetSetting set
+                                        && set.setting().equals(setting)
+                                || verb instanceof AdminVerb.Sql sql
+                                        && sql.statement()
+                                                .toLowerCase(Locale.ROOT)
+                                                .contains(setting));
+        long soonestNanos = isSet
+                ? SettingDefinition.STORE_DEAD_NANOS_MIN
+                : SettingText.durationNanos(
+                        SettingsRegistry.instance().find(setting).orElseThrow().defaultValue());
+        if (horizonNanos <= soonestNanos) {
+            note(
+                    dead.position(),
+                    dead + " does not hold before the horizon " + DurationText.print(horizonNanos)
+                            + ": that takes " + setting + ", " + DurationText.print(soonestNanos)
+                            + (isSet ? " at least" : " by default"),
+                    "wait for suspect(…) or down(…), or give a later horizon");
+        }
+    }
+
+    private static ClusterVersion highest(List<ClusterSpec> clusters, List<TimelineStep> steps) {
+        return Stream.concat(
+                        clusters.stream().map(ClusterSpec::version),
+                        steps.stream().flatMap(step -> binary(step.verb()).stream()))
+                .max(ClusterVersion::compareTo)
+                .orElseThrow();
     }
 
     /** A step that names no cluster is wrong only if it is in each that it may meet. */
@@ -315,11 +382,7 @@ final class TimelineCheck {
 
     private static Optional<Mistake> mistakeOfVersion(
             TimelineStep step, ClusterSpec cluster, List<TimelineStep> ofCluster) {
-        ClusterVersion highest = Stream.concat(
-                        Stream.of(cluster.version()),
-                        ofCluster.stream().flatMap(other -> binary(other.verb()).stream()))
-                .max(ClusterVersion::compareTo)
-                .orElseThrow();
+        ClusterVersion highest = highest(List.of(cluster), ofCluster);
         if (step.verb() instanceof ProcessVerb.UpgradeBinary upgrade
                 && cluster.version().isAtLeast(upgrade.version())) {
             return Optional.of(new Mistake(

@@ -82,17 +82,23 @@ public final class Forks {
 
     /**
      * Whether it stands written that a step does not fire before the fork: by its time, or by that
-     * of a step that it waits for.
+     * of a step that it waits for and each {@code wait} between them. A {@code for} does not count,
+     * since other steps may end a fault sooner.
      *
      * @param timeline all steps, with their ids
      */
     public static boolean isBehind(Tree step, List<Tree> timeline, Fork fork) {
         Optional<Tree> link = Optional.of(step);
+        long waitedNanos = 0;
         // Steps that wait for each other are reported elsewhere.
         for (int i = 0; link.isPresent() && i <= timeline.size(); i++) {
-            if (beginsBehind(link.get(), fork)) {
+            if (beginsBehind(link.get(), fork.atNanos() - waitedNanos)) {
                 return true;
             }
+            waitedNanos += link.get()
+                    .at(StepKeys.WAIT.name())
+                    .flatMap(Forks::leastNanos)
+                    .orElse(0L);
             link = awaited(link.get())
                     .flatMap(id -> timeline.stream()
                             .filter(other ->
@@ -127,15 +133,20 @@ public final class Forks {
         return List.of(time);
     }
 
-    private static boolean beginsBehind(Tree step, Fork fork) {
+    private static boolean beginsBehind(Tree step, long markNanos) {
         Optional<Tree> first =
                 step.at(StepKeys.BETWEEN.name()).orElse(step) instanceof Tree.Sequence between
                         ? between.items().stream().findFirst()
                         : step.at(StepKeys.AT.name());
-        return first.isPresent()
-                && earliest(first.get()).stream()
-                        .allMatch(time ->
-                                nanos(time).filter(at -> at >= fork.atNanos()).isPresent());
+        return first.flatMap(Forks::leastNanos).filter(at -> at >= markNanos).isPresent();
+    }
+
+    /** Empty if one of its times is none, which is reported elsewhere. */
+    private static Optional<Long> leastNanos(Tree time) {
+        List<Optional<Long>> each = earliest(time).stream().map(Forks::nanos).toList();
+        return each.contains(Optional.empty())
+                ? Optional.empty()
+                : each.stream().flatMap(Optional::stream).min(Long::compare);
     }
 
     private static Optional<Long> nanos(Tree time) {
