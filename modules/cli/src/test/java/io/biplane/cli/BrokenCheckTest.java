@@ -35,6 +35,7 @@ class BrokenCheckTest {
         assertThat(out(1, "check", run))
                 .containsSubsequence("ok transfer", "ok read-final")
                 .contains("not judged here, and broken in the run: bank.max");
+        assertThat(out(1, "check", run, "--json")).contains("\"broken_beside\":[\"bank.max");
         assertThat(out(0, "explain", run))
                 .containsSubsequence(
                         "transfer is answered",

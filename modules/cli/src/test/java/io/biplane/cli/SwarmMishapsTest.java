@@ -449,6 +449,52 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_swarm_that_is_not_the_one_to_resume_is_told_what_that_was() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        told(interruptedAt(1), 130, file, "--seeds=1..2", "--set", "horizon=2s");
+        String resume = "--resume=" + current().toRealPath();
+
+        assertThat(told(2, file, "--seeds=1..2", resume))
+                .contains("It was '" + file + " --seeds 1..2 --set horizon=2s' with the build ");
+        file("tiny.yaml", BROKEN);
+        assertThat(told(2, file, "--seeds=1..2", "--set", "horizon=2s", resume))
+                .contains("the text of a file has changed");
+    }
+
+    @Test
+    void a_step_that_fired_with_no_seed_is_named_without_a_gate() throws IOException {
+        String file = file("waits.yaml", """
+                scenario: waits
+                horizon: 1s
+                clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s } }
+                timeline:
+                  - { at: 100ms, id: early, mark: early }
+                  - { when: down(n1), id: late, sql: { virtual_cluster: main, statement: SELECT 1 } }
+                """);
+
+        assertThat(told(0, file, "--seeds=1"))
+                .contains("STEPS that fired with no seed that had them\n    late\n");
+        assertThat(current().resolve("summary.html")).content().contains("that had them: late<");
+    }
+
+    @Test
+    void the_distributions_of_a_file_know_the_seeds_that_were_given_up() throws IOException {
+        AtomicLong step = new AtomicLong();
+        AtomicLong now = new AtomicLong();
+        Session slow = session(new Session(), seed -> step.set(seed == 2 ? 1_000_000_000L : 0))
+                .with(() -> now.addAndGet(step.get()));
+
+        told(slow, 0, file("tiny.yaml", TINY), "--seeds=1..2", "--seed-budget=3s");
+
+        assertThat(current().resolve("1-tiny/seeds.tsv")).content().contains("\n2\t\tRAN_OUT\t");
+        assertThat(current().resolve("1-tiny/summary.json"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "\"seeds_given_up\": [2]", "\"verdict\": \"inconclusive\"");
+    }
+
+    @Test
     void what_ran_out_is_made_again_with_the_budget_of_the_next_process() throws IOException {
         String file = file("tiny.yaml", TINY);
         AtomicLong now = new AtomicLong();

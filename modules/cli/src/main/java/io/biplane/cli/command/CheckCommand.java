@@ -166,12 +166,12 @@ final class CheckCommand implements Callable<Integer> {
             String label = findings.label();
             if (flags.isJson()) {
                 for (RunCheck.Finding finding : findings.all()) {
-                    print(json(label, finding));
+                    print(json(findings, finding));
                     codes.add(HistoryCheck.code(finding.outcome()));
                 }
                 if (findings.all().isEmpty()) {
                     print(json(
-                            label,
+                            findings,
                             new RunCheck.Finding(
                                     "", Outcome.UNKNOWN, RunCheck.NONE_ASKED, List.of())));
                 }
@@ -196,14 +196,19 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** One line. */
-    private static String json(String variant, RunCheck.Finding finding) throws IOException {
+    private static String json(RunCheck.Findings of, RunCheck.Finding finding) throws IOException {
         StringWriter line = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
             json.writeStartObject();
+            json.writeArrayFieldStart("broken_beside");
+            for (String other : of.brokenBeside()) {
+                json.writeString(other);
+            }
+            json.writeEndArray();
             json.writeStringField("check", finding.check());
             json.writeStringField("detail", finding.detail());
             json.writeStringField("outcome", finding.outcome().name().toLowerCase(Locale.ROOT));
-            json.writeStringField("variant", variant);
+            json.writeStringField("variant", of.label());
             json.writeEndObject();
         }
         return line.toString();

@@ -1,8 +1,13 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.process.BuildId;
+import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.message.Json;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.IOException;
@@ -10,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,19 +42,34 @@ record Journal(Path path) {
         return new Journal(folder.resolve(NAME));
     }
 
+    /** All that a swarm's id is of, but the texts of its files. */
+    static String words(
+            List<ScenarioFile> files, SeedList seeds, List<String> flags, boolean explores) {
+        List<String> words = new ArrayList<>();
+        files.forEach(file -> words.add(ShellWord.of(file.file())));
+        words.addAll(List.of("--seeds", seeds.text()));
+        words.addAll(flags);
+        if (!explores) {
+            words.add("--no-explore");
+        }
+        return "'" + String.join(" ", words) + "' with the build " + BuildId.running();
+    }
+
     /**
      * Begins it, with what an earlier process has made.
      *
      * @param first by number, the draws of the runs that go first: the corpus may be another when
      *     the swarm goes on
+     * @param asked the swarm in words, for whoever comes back with another
      */
-    void begin(String id, Map<Integer, List<Long>> first, List<SwarmRun> known) throws IOException {
+    void begin(String id, String asked, Map<Integer, List<Long>> first, List<SwarmRun> known)
+            throws IOException {
         StringBuilder text = new StringBuilder(id);
         first.forEach((number, draws) -> {
             text.append(' ').append(number);
             draws.forEach(seed -> text.append(',').append(seed));
         });
-        text.append('\n');
+        text.append('\t').append(Visible.line(asked)).append('\n');
         known.forEach(run -> text.append(Json.write(run)).append('\n'));
         WholeFile.write(path, text);
     }
@@ -79,10 +100,12 @@ record Journal(Path path) {
      * now.
      *
      * @param id that it has to have
+     * @param asked as for {@link #begin}
      * @param names of the swarm's runs
      * @param tell takes a word on each damaged line
      */
-    List<SwarmRun> read(String id, Set<String> names, Consumer<String> tell) throws IOException {
+    List<SwarmRun> read(String id, String asked, Set<String> names, Consumer<String> tell)
+            throws IOException {
         if (!Files.isDirectory(path.getParent())) {
             throw CommandFailure.usage("--resume: there is no folder " + path.getParent());
         }
@@ -93,10 +116,12 @@ record Journal(Path path) {
                             + " A store's 'current' follows every command; its swarms lie in its folder 'swarm'");
         }
         List<String> lines = Json.wholeLines(path);
-        if (lines.isEmpty() || !lines.get(0).split(" ")[0].equals(id)) {
+        String[] head = lines.isEmpty() ? new String[] {""} : lines.get(0).split("\t", 2);
+        if (!head[0].split(" ")[0].equals(id)) {
             throw CommandFailure.usage("--resume: " + path.getParent()
-                    + " is a swarm of other files, flags, seeds or another build; start a new one"
-                    + " without --resume");
+                    + " is a swarm of other files, flags, seeds or another build"
+                    + (head.length < 2 ? ";" : difference(head[1], asked) + ", or")
+                    + " start a new one without --resume");
         }
         Map<String, SwarmRun> runs = new LinkedHashMap<>();
         for (int i = 1; i < lines.size(); i++) {
@@ -111,10 +136,16 @@ record Journal(Path path) {
         return List.copyOf(runs.values());
     }
 
+    private static String difference(String then, String now) {
+        return then.equals(Visible.line(now))
+                ? ": the text of a file has changed. Undo that"
+                : ". It was " + then + "; give it so, to the letter";
+    }
+
     /** What it was begun with, once it has been {@link #read}. */
     Map<Integer, List<Long>> first() throws IOException {
         Map<Integer, List<Long>> first = new TreeMap<>();
-        Matcher run = FIRST.matcher(Json.wholeLines(path).get(0));
+        Matcher run = FIRST.matcher(Json.wholeLines(path).get(0).split("\t", 2)[0]);
         while (run.find()) {
             first.put(
                     Integer.valueOf(run.group(1)),

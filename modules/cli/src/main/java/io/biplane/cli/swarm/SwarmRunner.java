@@ -98,7 +98,7 @@ final class SwarmRunner {
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
-            journal.begin(plan.order().id(), plan.first(), plan.known());
+            journal.begin(plan.order().id(), asked(files, seeds), plan.first(), plan.known());
             begun = Optional.of(folder.path());
             Swarm none =
                     new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
@@ -224,16 +224,21 @@ final class SwarmRunner {
         }
         Path earlier = flags.resume().get();
         Journal journal = Journal.in(earlier);
-        List<SwarmRun> known =
-                journal.read(order.id(), orders.numbers().keySet(), environment::tell).stream()
-                        .filter(orders::isWhole)
-                        .toList();
+        List<SwarmRun> known = journal
+                .read(order.id(), asked(files, seeds), orders.numbers().keySet(), environment::tell)
+                .stream()
+                .filter(orders::isWhole)
+                .toList();
         // With which run a class budget ends depends on the order.
         Map<Integer, List<Long>> first =
                 flags.classBudget() == ClassBudget.NONE ? first(corpus, orders) : new TreeMap<>();
         first.putAll(journal.first());
         // A link such as store/current is about to point elsewhere.
         return new Plan(orders, order, first, known, Optional.of(earlier.toRealPath()));
+    }
+
+    private String asked(List<ScenarioFile> files, SeedList seeds) {
+        return Journal.words(files, seeds, changes.ofFiles(), flags.explores());
     }
 
     private Map<Integer, List<Long>> first(Corpus corpus, Orders orders) throws IOException {

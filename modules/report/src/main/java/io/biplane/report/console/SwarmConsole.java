@@ -105,6 +105,10 @@ public final class SwarmConsole {
                 + swarm.faults().entrySet().stream()
                         .map(fault -> fault.getKey() + " " + fault.getValue())
                         .collect(Collectors.joining("  ")));
+        if (!swarm.neverFired().isEmpty()) {
+            block("STEPS that fired with no seed that had them");
+            line("    " + options.style().plain(String.join(", ", swarm.neverFired())));
+        }
         if (!swarm.sometimes().isEmpty()) {
             block("SOMETIMES");
             swarm.sometimes()

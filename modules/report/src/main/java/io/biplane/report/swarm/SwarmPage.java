@@ -166,6 +166,10 @@ final class SwarmPage {
         }
         fault("all", total, swarm.runs().size());
         html.append("</table>\n");
+        if (!swarm.neverFired().isEmpty()) {
+            html.append("<p class=\"unknown\">Steps that fired with no seed that had them: ");
+            html.append(Svg.escape(String.join(", ", swarm.neverFired()))).append("</p>\n");
+        }
     }
 
     private void fault(String name, int count, int runs) {

@@ -42,6 +42,10 @@ final class SeedTable {
                 text.append("\t".repeat(names.size())).append('\n');
             }
         }
+        for (long seed : sweep.givenUp()) {
+            cells(text, seed, "", "RAN_OUT", "", "");
+            text.append("\t".repeat(names.size())).append('\n');
+        }
         return text.toString();
     }
 

@@ -60,6 +60,9 @@ final class SummaryPage {
         html.append("\"><b>").append(ending).append("</b> ");
         html.append(sweep.share(SeedRun.Ending.PASSED).count()).append(" of ");
         html.append(sweep.runs().size()).append(" seeds passed");
+        if (!sweep.givenUp().isEmpty()) {
+            html.append("; a budget has ended ").append(sweep.givenUp().size()).append(" more");
+        }
         if (sweep.isPartial()) {
             html.append("; interrupted, ").append(sweep.seedCount()).append(" were wanted");
         }

@@ -206,6 +206,25 @@ public record Swarm(
         return counts;
     }
 
+    /**
+     * The steps that some runs had and that fired in none, each behind its file's
+     * {@link #prefixOf}.
+     */
+    public List<String> neverFired() {
+        TreeMap<String, Reach.Firing> most = new TreeMap<>();
+        for (File file : files) {
+            String prefix = prefixOf(file);
+            only(file)
+                    .runs
+                    .forEach(run -> run.reach()
+                            .fired()
+                            .forEach((step, firing) ->
+                                    most.merge(prefix + step, firing, Reach.Firing::or)));
+        }
+        most.values().removeIf(firing -> firing != Reach.Firing.NEVER);
+        return List.copyOf(most.keySet());
+    }
+
     /** How many runs are of files that have a verb. */
     public int runsWith(String verb) {
         return files.stream()
@@ -338,6 +357,11 @@ public record Swarm(
     public Sweep sweep(File file) {
         Map<Long, List<String>> flags = new TreeMap<>();
         only(file).runs.forEach(run -> flags.put(run.seed(), run.flags()));
-        return new Sweep(file.header(), seeds, wanted / files.size(), seedRuns(file), flags);
+        List<Long> givenUp = only(file).runs.stream()
+                .filter(run -> run.run().isEmpty())
+                .map(SwarmRun::seed)
+                .toList();
+        return new Sweep(
+                file.header(), seeds, wanted / files.size(), seedRuns(file), flags, givenUp);
     }
 }

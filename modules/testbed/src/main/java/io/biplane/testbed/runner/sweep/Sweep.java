@@ -18,15 +18,17 @@ import java.util.stream.Collectors;
  * @param seeds what was asked for, as it is typed: {@code 1..200}
  * @param seedCount how many that are
  * @param runs what came to its end, ascending by seed; fewer than {@code seedCount} when the user
- *     interrupted
+ *     interrupted, or runs were given up
  * @param flags by seed, what its run has beside those of the header
+ * @param givenUp seeds whose runs a budget of real time has ended, ascending
  */
 public record Sweep(
         RunHeader header,
         String seeds,
         int seedCount,
         List<SeedRun> runs,
-        Map<Long, List<String>> flags) {
+        Map<Long, List<String>> flags,
+        List<Long> givenUp) {
     /**
      * The worst first: by how it ended and what was broken, then by how long its clients had
      * nothing, then by seed.
@@ -43,11 +45,12 @@ public record Sweep(
     public Sweep {
         runs = runs.stream().sorted(Comparator.comparingLong(SeedRun::seed)).toList();
         flags = Collections.unmodifiableMap(new TreeMap<>(flags));
+        givenUp = List.copyOf(givenUp);
     }
 
     /** Of runs that their seeds alone tell apart. */
     public Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
-        this(header, seeds, seedCount, runs, new TreeMap<>());
+        this(header, seeds, seedCount, runs, new TreeMap<>(), List.of());
     }
 
     /** A seed's own flags, each behind a space. */
@@ -57,18 +60,21 @@ public record Sweep(
                 .collect(Collectors.joining());
     }
 
-    /** Whether seeds are missing. */
+    /** Whether seeds are missing that were not given up. */
     public boolean isPartial() {
-        return runs.size() < seedCount;
+        return runs.size() + givenUp.size() < seedCount;
     }
 
     /**
      * How it ended, in capitals: as its worst run, or {@code INTERRUPTED} if seeds are missing and
-     * none of the others has failed.
+     * none of the others has failed. It has not passed if a run was given up.
      */
     public String verdict() {
         return worst().map(SeedRun::ending)
                 .filter(ending -> !isPartial() || ending.compareTo(SeedRun.Ending.FAILED) >= 0)
+                .map(ending -> ending == SeedRun.Ending.PASSED && !givenUp.isEmpty()
+                        ? SeedRun.Ending.INCONCLUSIVE
+                        : ending)
                 .map(SeedRun.Ending::name)
                 .orElse("INTERRUPTED");
     }
