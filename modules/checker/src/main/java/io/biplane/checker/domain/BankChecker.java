@@ -51,12 +51,15 @@ public final class BankChecker {
         List<Operation> answered = operations.stream()
                 .filter(read -> read.isOk() && reads.contains(read.f()))
                 .toList();
-        int accountCount = rules.accounts.orElseGet(() -> answered.stream()
-                .mapToInt(read -> Row.allOf(read.output()).map(List::size).orElse(0))
-                .max()
-                .orElse(0));
+        int accountCount = rules.accounts.orElseGet(() -> accounts(answered.stream()
+                        .flatMap(read -> Row.allOf(read.output()).stream()
+                                .filter(rows -> namesNone(read) || showsWhatItAsks(read, rows)))
+                        .flatMap(List::stream)
+                        .map(Row::key))
+                .size());
         for (Operation read : answered) {
-            Optional<List<Row>> rows = Row.allOf(read.output());
+            Optional<List<Row>> rows = Row.allOf(read.output())
+                    .filter(all -> accounts(all.stream().map(Row::key)).size() == all.size());
             if (rows.isEmpty()) {
                 report.undecided(read.describe() + " is no list of [account, balance]");
                 continue;
@@ -69,13 +72,14 @@ public final class BankChecker {
                         + odd.get().key() + "; balances must be whole numbers");
                 continue;
             }
-            if (asksForSome(read, rows.get(), accountCount)) {
+            report.judged();
+            Optional<BigInteger> sum = sum(read, rows.get(), rules, report);
+            if (rows.get().size() < accountCount && showsWhatItAsks(read, rows.get())) {
                 report.undecided(
                         read.describe() + " asks for some accounts; linear-bank judges such reads");
-                continue;
+            } else if (sum.isPresent()) {
+                judge(read, rows.get(), sum.get(), rules, expected, report);
             }
-            report.judged();
-            judge(read, rows.get(), rules, expected, report);
         }
         if (expected.accounts.filter(Set::isEmpty).isPresent()) {
             report.undecided("no read shows an account");
@@ -84,26 +88,29 @@ public final class BankChecker {
         return report.verdict("reads of all accounts");
     }
 
-    /** Whether a read shows fewer accounts than there are because it has asked for just those. */
-    private static boolean asksForSome(Operation read, List<Row> rows, int accountCount) {
-        return read.input() instanceof List<?> asked
-                && !asked.isEmpty()
-                && rows.size() < accountCount
-                && accounts(asked.stream()).equals(accounts(rows.stream().map(Row::key)));
+    private static boolean namesNone(Operation read) {
+        return !(read.input() instanceof List<?> asked) || asked.isEmpty();
+    }
+
+    private static boolean showsWhatItAsks(Operation read, List<Row> rows) {
+        return !namesNone(read)
+                && accounts(((List<?>) read.input()).stream())
+                        .equals(accounts(rows.stream().map(Row::key)));
     }
 
     private static Set<Object> accounts(Stream<?> names) {
         return new LinkedHashSet<>(names.map(BankModel::account).toList());
     }
 
-    private static void judge(
-            Operation read, List<Row> rows, Rules rules, Expected expected, Report report) {
+    /** Of the balances; empty if one of them is a fault by itself. */
+    private static Optional<BigInteger> sum(
+            Operation read, List<Row> rows, Rules rules, Report report) {
         BigInteger sum = BigInteger.ZERO;
         for (Row row : rows) {
             Optional<BigInteger> balance = Whole.big(row.value());
             if (balance.isEmpty()) {
                 broken(report, "no-balance", read, "shows no balance of " + row.key());
-                return;
+                return Optional.empty();
             }
             sum = sum.add(balance.get());
             if (balance.get().signum() < 0 && !rules.allowsNegative) {
@@ -112,9 +119,19 @@ public final class BankChecker {
                         "negative-balance",
                         read,
                         "shows a balance of " + balance.get() + " of " + row.key());
-                return;
+                return Optional.empty();
             }
         }
+        return Optional.of(sum);
+    }
+
+    private static void judge(
+            Operation read,
+            List<Row> rows,
+            BigInteger sum,
+            Rules rules,
+            Expected expected,
+            Report report) {
         Set<Object> accounts = accounts(rows.stream().map(Row::key));
         boolean isCounted =
                 rules.accounts.map(count -> count == accounts.size()).orElse(true);
@@ -127,13 +144,12 @@ public final class BankChecker {
         }
         if (!expected.total.map(sum::equals).orElse(true)) {
             Optional<Operation> other = expected.by.filter(any -> rules.total.isEmpty());
-            BigInteger total = sum;
             broken(
                     report,
                     "wrong-total",
                     read,
                     other,
-                    () -> "shows a total of " + total + ", "
+                    () -> "shows a total of " + sum + ", "
                             + other.map(by -> "but " + by.describe() + " one of")
                                     .orElse("expected") + " " + expected.total.get());
             return;

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,13 +44,20 @@ final class ConflictShrinker<S> {
 
     /** What may still be spent on shrinking, over all parts; mutable. */
     static final class Budget {
+        private final Limits deciding;
         private final long memoryBytesMax;
         private long steps;
 
         /** A small part of what deciding may take. */
         Budget(Limits limits) {
+            this.deciding = limits;
             this.memoryBytesMax = Math.min(limits.memoryBytesMax(), MEMORY_MAX);
             this.steps = Math.min(limits.stepsMax(), STEPS_MAX);
+        }
+
+        /** Another, of which nothing is spent. */
+        Budget anew() {
+            return new Budget(deciding);
         }
 
         private boolean isUsedUp() {
@@ -98,10 +106,25 @@ final class ConflictShrinker<S> {
             Judge<S> judge, List<Operation> prefix, List<Operation> guess, Budget budget)
             throws ModelMismatchException {
         ConflictShrinker<S> conflict = new ConflictShrinker<>(judge, prefix, budget);
-        List<Operation> kept = conflict.divide(List.of(), false, conflict.candidates(guess));
+        return conflict.smallestOf(conflict.candidates(guess));
+    }
+
+    /** The same from the guess alone; empty if that is not known to be in conflict. */
+    static <S> Optional<Smallest> ofGuess(
+            Judge<S> judge, List<Operation> prefix, List<Operation> guess, Budget budget)
+            throws ModelMismatchException {
+        ConflictShrinker<S> conflict = new ConflictShrinker<>(judge, prefix, budget);
+        List<Operation> sure = guess.stream().filter(Operation::isOk).distinct().toList();
+        return !sure.isEmpty() && conflict.isInConflict(sure)
+                ? Optional.of(conflict.smallestOf(sure))
+                : Optional.empty();
+    }
+
+    private Smallest smallestOf(List<Operation> inConflict) throws ModelMismatchException {
+        List<Operation> kept = divide(List.of(), false, inConflict);
         List<Operation> sorted = new ArrayList<>(kept);
         sorted.sort(Comparator.comparingLong(operation -> operation.span().invokeIndex()));
-        return new Smallest(sorted, conflict.isSmallest, conflict.withOnly(sorted));
+        return new Smallest(sorted, isSmallest, withOnly(sorted));
     }
 
     /** The guess if it will do, else more and more of what returned last. */

@@ -9,6 +9,7 @@ import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Evidence;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ final class Explanation {
      * @param operations all of the part
      * @param end the event by which they are in conflict
      * @param guess operations that probably matter, the surest first
+     * @param whole what was found of all its operations
      */
     record Failure<S>(
             Model<S> model,
@@ -42,20 +44,60 @@ final class Explanation {
             List<Operation> operations,
             long end,
             List<Operation> guess,
-            boolean usesShortcuts) {
-        /** The failure explained. */
-        Anomaly explained(ConflictShrinker.Budget budget, FailedOperations failedOperations)
+            boolean usesShortcuts,
+            Judge.Result whole) {
+        /**
+         * The failure explained. Where its smallest prefix takes hundreds of operations to explain
+         * and a few show it later, by those.
+         */
+        Told explained(ConflictShrinker.Budget budget, FailedOperations failedOperations)
                 throws ModelMismatchException {
-            return Explanation.of(this, budget, failedOperations);
+            ConflictShrinker.Smallest conflict = conflict(budget);
+            boolean isPlainLater = whole.failsBy() > end
+                    && whole.failsBy() != Operation.Span.NEVER
+                    && whole.guess().size() <= SPELLED_MAX;
+            if (isPlainLater && conflict.operations().size() > SPELLED_MAX) {
+                Failure<S> later = new Failure<>(
+                        model,
+                        part,
+                        operations,
+                        whole.failsBy(),
+                        whole.guess(),
+                        usesShortcuts,
+                        whole);
+                Optional<ConflictShrinker.Smallest> few = ConflictShrinker.ofGuess(
+                        judge(), later.prefix(), later.guess, budget.anew());
+                if (few.isPresent()) {
+                    return new Told(of(later, few.get(), budget, failedOperations), false);
+                }
+            }
+            return new Told(of(this, conflict, budget, failedOperations), true);
+        }
+
+        private ConflictShrinker.Smallest conflict(ConflictShrinker.Budget budget)
+                throws ModelMismatchException {
+            return ConflictShrinker.shrink(judge(), prefix(), guess, budget);
+        }
+
+        private Judge<S> judge() {
+            return new Judge<>(model, usesShortcuts);
+        }
+
+        private List<Operation> prefix() {
+            return Operations.prefix(operations, end);
         }
     }
 
+    /** An anomaly, and whether it is that of the smallest prefix which was found to fail. */
+    record Told(Anomaly anomaly, boolean isOfSmallestPrefix) {}
+
     private static <S> Anomaly of(
-            Failure<S> failure, ConflictShrinker.Budget budget, FailedOperations failedOperations)
+            Failure<S> failure,
+            ConflictShrinker.Smallest conflict,
+            ConflictShrinker.Budget budget,
+            FailedOperations failedOperations)
             throws ModelMismatchException {
-        List<Operation> prefix = Operations.prefix(failure.operations, failure.end);
-        ConflictShrinker.Smallest conflict = ConflictShrinker.shrink(
-                new Judge<>(failure.model, failure.usesShortcuts), prefix, failure.guess, budget);
+        List<Operation> prefix = failure.prefix();
         List<Operation> operations = conflict.operations();
         int others = prefix.size() - operations.size();
         StringBuilder text = new StringBuilder(opening(operations.size(), others));
@@ -93,11 +135,17 @@ final class Explanation {
                 share.lastEvent());
     }
 
-    /** Of too many, those that probably matter: the earliest of thousands say nothing. */
+    /**
+     * Of too many, those that probably matter, and the last: the first of thousands say nothing.
+     */
     private static List<Operation> spelled(List<Operation> operations, List<Operation> guess) {
+        List<Operation> lastFirst = new ArrayList<>(operations);
+        Collections.reverse(lastFirst);
+        Stream<Operation> likely =
+                guess.size() > SPELLED_MAX ? guess.stream().limit(SPELLED_MAX / 2) : guess.stream();
         Set<Operation> chosen = ConflictShrinker.byIdentity(Stream.concat(
-                        guess.stream().filter(ConflictShrinker.byIdentity(operations)::contains),
-                        operations.stream())
+                        likely.filter(ConflictShrinker.byIdentity(operations)::contains),
+                        lastFirst.stream())
                 .distinct()
                 .limit(SPELLED_MAX)
                 .toList());

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides one part by the cheapest means that can: zones for registers with unique values, signs
@@ -35,30 +36,16 @@ final class Judge<S> {
     private static final long FIRST_STEPS_PER_EVENT = 200;
     private static final long FIRST_STEPS_PER_QUESTION = 4;
 
+    /** Times the first try that the two ways get before they get their share. Our choice. */
+    private static final int BRIEF_TRIES = 2;
+
     private final Model<S> model;
     /** Whether anything but the search is used. */
     private final boolean usesShortcuts;
-    /** Whether {@link QuickRefutations#byCount} is among the shortcuts. */
-    private final boolean counts;
 
     Judge(Model<S> model, boolean usesShortcuts) {
-        this(model, usesShortcuts, usesShortcuts);
-    }
-
-    private Judge(Model<S> model, boolean usesShortcuts, boolean counts) {
         this.model = model;
         this.usesShortcuts = usesShortcuts;
-        this.counts = counts;
-    }
-
-    /**
-     * The judge of the prefixes of a part that fails. Where a few operations show the failure, a
-     * count may show it some events sooner, and would take thousands of operations to explain.
-     */
-    Judge<S> ofPrefixes(List<Operation> operations) {
-        boolean isCounted =
-                counts && QuickRefutations.byCount(model, operations).isPresent();
-        return new Judge<>(model, usesShortcuts, isCounted);
     }
 
     /** What came out. */
@@ -105,6 +92,11 @@ final class Judge<S> {
             return new Result(Answer.FAILS, 0, false, 0, end, sign.operations(), "");
         }
 
+        /** The same, found with so many steps in all. */
+        Result after(long allSteps) {
+            return new Result(answer, allSteps, byZones, stuckAt, failsBy, guess, progress);
+        }
+
         static Result unknown(long steps, String progress) {
             return new Result(
                     Answer.UNKNOWN, steps, false, 0, Operation.Span.NEVER, List.of(), progress);
@@ -125,7 +117,7 @@ final class Judge<S> {
         Part<S> part = new Part<>(model, operations); // first: it refuses what is not of the model
         Optional<QuickRefutations.Sign> sign =
                 usesShortcuts ? QuickRefutations.of(model, operations) : Optional.empty();
-        if (sign.isEmpty() && counts) {
+        if (sign.isEmpty() && usesShortcuts) {
             sign = QuickRefutations.byCount(model, operations);
         }
         if (sign.isPresent()) {
@@ -144,20 +136,15 @@ final class Judge<S> {
         Limits first = new Limits(Math.min(share, enough), limits.memoryBytesMax());
         SearchResult<S> result = new Search<>(part, false).run(first);
         long steps = result.steps();
-        if (result instanceof SearchResult.GaveUp<S>) {
-            Result soon = soonOrNever(part, new Limits(share, limits.memoryBytesMax()));
-            steps += soon.steps();
-            if (soon.answer() == Answer.FITS) {
-                return Result.fits(steps, false);
+        // Briefly first: either way may use up what it is given where the other ends at once.
+        for (long each : new TreeSet<>(List.of(Math.min(share, BRIEF_TRIES * enough), share))) {
+            if (result instanceof SearchResult.GaveUp<S> && part.unknownCount > 0) {
+                Result decided = approximate(part, new Limits(each, limits.memoryBytesMax()));
+                steps += decided.steps();
+                if (decided.answer() != Answer.UNKNOWN) {
+                    return decided.after(steps);
+                }
             }
-        }
-        boolean isRelaxed = false;
-        if (result instanceof SearchResult.GaveUp<S> && part.unknownCount > 0) {
-            SearchResult<S> relaxed =
-                    new Search<>(part, true).run(new Limits(share, limits.memoryBytesMax()));
-            steps += relaxed.steps();
-            isRelaxed = relaxed instanceof SearchResult.Stuck<S>;
-            result = isRelaxed ? relaxed : result;
         }
         if (result instanceof SearchResult.GaveUp<S> && steps < limits.stepsMax()) {
             result = new Search<>(part, false)
@@ -168,14 +155,23 @@ final class Judge<S> {
             return Result.fits(steps, false);
         }
         if (result instanceof SearchResult.Stuck<S> stuck) {
-            // What reached an event by using unknown operations again did not fit up to there.
-            long stuckAt = isRelaxed ? 0 : part.historyIndex(stuck.event());
-            return Result.fails(steps, false, stuckAt, guess(part, stuck));
+            return Result.fails(steps, false, part.historyIndex(stuck.event()), guess(part, stuck));
         }
         SearchResult.GaveUp<S> gaveUp = (SearchResult.GaveUp<S>) result;
         String progress = "fits up to event " + gaveUp.event() + " of " + part.events.length
                 + ", then " + gaveUp.limit(limits) + " was reached";
         return Result.unknown(steps, progress);
+    }
+
+    /** By allowing unknown operations more than they can do, and less; each within the limits. */
+    private static <S> Result approximate(Part<S> part, Limits limits) {
+        SearchResult<S> relaxed = new Search<>(part, true).run(limits);
+        if (relaxed instanceof SearchResult.Stuck<S> stuck) {
+            // What reached an event by using unknown operations again did not fit up to there.
+            return Result.fails(relaxed.steps(), false, 0, guess(part, stuck));
+        }
+        Result soon = soonOrNever(part, limits);
+        return soon.after(relaxed.steps() + soon.steps());
     }
 
     /** Fits or is unknown: by ever more of the last unknown operations, while that is decided. */

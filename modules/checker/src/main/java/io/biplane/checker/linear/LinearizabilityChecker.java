@@ -90,14 +90,7 @@ public final class LinearizabilityChecker {
         if (result.answer() == Judge.Answer.UNKNOWN) {
             tally.gaveUp(subject(key), result.progress());
         } else if (result.answer() == Judge.Answer.FAILS) {
-            tally.failed(smallest(
-                    key,
-                    model,
-                    judge.ofPrefixes(operations),
-                    operations,
-                    result,
-                    usesShortcuts,
-                    tally));
+            tally.failed(smallest(key, model, judge, operations, result, usesShortcuts, tally));
         }
     }
 
@@ -144,7 +137,8 @@ public final class LinearizabilityChecker {
                 tally.isSmallestPrefix &= result.answer() == Judge.Answer.FITS;
             }
         }
-        return new Explanation.Failure<>(model, key, operations, ends[fails], guess, usesShortcuts);
+        return new Explanation.Failure<>(
+                model, key, operations, ends[fails], guess, usesShortcuts, whole);
     }
 
     static String subject(Object key) {
@@ -210,14 +204,16 @@ public final class LinearizabilityChecker {
             String partCount = parts == 1 ? "1 part" : parts + " parts";
             String of = " of " + partCount;
             if (failed > 0) {
-                facts.put("smallest_prefix", isSmallestPrefix);
                 ConflictShrinker.Budget budget = new ConflictShrinker.Budget(limits);
                 FailedOperations failedOperations =
                         new FailedOperations(history, failures.get(0).model(), limits);
                 List<Anomaly> anomalies = new ArrayList<>();
                 for (Explanation.Failure<?> failure : failures) {
-                    anomalies.add(failure.explained(budget, failedOperations));
+                    Explanation.Told told = failure.explained(budget, failedOperations);
+                    anomalies.add(told.anomaly());
+                    isSmallestPrefix &= told.isOfSmallestPrefix();
                 }
+                facts.put("smallest_prefix", isSmallestPrefix);
                 return Verdict.invalid(
                         checker,
                         failed + of + (failed == 1 ? " is" : " are") + " not linearizable",

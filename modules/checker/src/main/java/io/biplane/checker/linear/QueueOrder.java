@@ -2,6 +2,7 @@ package io.biplane.checker.linear;
 
 import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
+import io.biplane.checker.history.Visible;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Signs that no order of a queue's operations is right, found without a search: an element leaves
@@ -23,6 +25,9 @@ import java.util.Optional;
  * <p>If there is no sign, nothing is known: elements enqueued twice are left out.
  */
 final class QueueOrder {
+    /** Elements that are named in a sentence. */
+    private static final int NAMED_MAX = 8;
+
     /** What is known of one element; mutable while it is collected. */
     private static final class Element {
         private final List<Operation> enqueues = new ArrayList<>();
@@ -134,12 +139,12 @@ final class QueueOrder {
     }
 
     private static String words(Operation dequeue, List<Operation> passed, int takers) {
-        Object first = passed.get(0).input();
+        List<Object> named =
+                passed.stream().limit(NAMED_MAX).map(Operation::input).toList();
         return dequeue.describe() + " has passed "
-                + (passed.size() == 1
-                        ? first
-                        : passed.size() + " elements, from " + first + " to "
-                                + passed.get(passed.size() - 1).input())
+                + (passed.size() == 1 ? "the element " : passed.size() + " elements, ")
+                + named.stream().map(Visible::value).collect(Collectors.joining(", "))
+                + (passed.size() > NAMED_MAX ? ", …" : "")
                 + ", which no dequeue is known to have taken by then"
                 + (takers == 0 ? "" : "; those of unknown outcome can have taken " + takers);
     }

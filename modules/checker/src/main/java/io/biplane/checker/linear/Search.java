@@ -272,15 +272,18 @@ final class Search<S> {
         }
     }
 
-    /** The newest first. */
+    /** The newest first; of those that ask the same only the oldest, which is forgotten first. */
     private void eachRecent(long[] bits, IntConsumer unused) {
         steps += recent;
+        Map<Integer, Integer> oldest = new LinkedHashMap<>();
         int end = window.unknownCount();
         for (int i = end - 1; i >= Math.max(0, end - recent); i--) {
-            if (!isSet(bits, recentBit(part.unknowns[i]))) {
-                unused.accept(part.unknowns[i]);
+            int operation = part.unknowns[i];
+            if (!isSet(bits, recentBit(operation))) {
+                oldest.put(part.kinds[operation], operation);
             }
         }
+        oldest.values().forEach(unused::accept);
     }
 
     /** An unknown operation takes over the bit of the one that is forgotten for it. */

@@ -42,7 +42,7 @@ final class SetOrder {
                     element(name).isRemoved = true;
                     onlyGrows = false;
                 }
-                case "read" -> {
+                case "read", Operation.FINAL_READ -> {
                     if (operation.isOk() && operation.output() instanceof Collection<?> seen) {
                         reads.add(new Read(operation, new LinkedHashSet<>(seen)));
                     }

@@ -35,7 +35,7 @@ public final class SetModel implements Model<SetState> {
 
     /** By element if nothing in the history reads the whole set. */
     public static SetModel of(List<Operation> history) {
-        boolean isRead = history.stream().anyMatch(operation -> operation.f().equals("read"));
+        boolean isRead = history.stream().anyMatch(operation -> operation.isRead());
         return isRead ? whole() : byElement();
     }
 
@@ -51,7 +51,7 @@ public final class SetModel implements Model<SetState> {
 
     @Override
     public Object partition(Operation operation) throws ModelMismatchException {
-        if (isSplit && operation.f().equals("read")) {
+        if (isSplit && operation.isRead()) {
             throw new ModelMismatchException(name(), operation, "no read of the whole set");
         }
         return isSplit ? operation.input() : Nil.NIL;
@@ -68,7 +68,7 @@ public final class SetModel implements Model<SetState> {
                 yield Transition.readOnly(
                         state -> !operation.isOk() || state.contains(element) == expected);
             }
-            case "read" -> {
+            case "read", Operation.FINAL_READ -> {
                 yield operation.isOk() ? reads(operation) : Transition.readOnly(state -> true);
             }
             default ->
@@ -86,7 +86,7 @@ public final class SetModel implements Model<SetState> {
     public List<Operation> prune(List<Operation> operations) throws ModelMismatchException {
         Set<Object> seen = new LinkedHashSet<>();
         for (Operation operation : operations) {
-            if (operation.isOk() && operation.f().equals("read")) {
+            if (operation.isOk() && operation.isRead()) {
                 seen.addAll(elements(operation));
             } else if (operation.isOk() && operation.output() instanceof Boolean) {
                 seen.add(operation.input());
@@ -112,15 +112,15 @@ public final class SetModel implements Model<SetState> {
         }
         Map<Object, Long> smallest = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            if (operation.output() instanceof Collection<?> read
-                    && operation.f().equals("read")) {
+            if (operation.output() instanceof Collection<?> read && operation.isRead()) {
                 read.forEach(element -> smallest.merge(element, 2L * read.size(), Math::min));
             }
         }
         return operations.stream()
                 .mapToLong(operation -> switch (operation.f()) {
                     case "add" -> smallest.getOrDefault(operation.input(), Long.MAX_VALUE - 1);
-                    case "read" -> 2L * ((Collection<?>) operation.output()).size() + 1;
+                    case "read", Operation.FINAL_READ ->
+                        2L * ((Collection<?>) operation.output()).size() + 1;
                     default -> Long.MAX_VALUE;
                 })
                 .toArray();

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * Long histories of correct objects are found valid, whatever the search remembers on the way; with
@@ -281,7 +282,27 @@ class LongHistoriesTest {
         assertThat(verdict.anomalies().get(0).lastEventIndex()).isEqualTo(events.size() - 1);
         assertThat(verdict.toString())
                 .containsPattern("\n  process 9999 dequeue -> -500 ")
-                .containsPattern("has passed \\d+ elements, from \\d+ to -499, which no dequeue");
+                .containsPattern("has passed \\d+ elements, (\\d+, ){8}…, which no dequeue");
+    }
+
+    /** When the first element is passed, only all earlier dequeues show that it is still there. */
+    @Test
+    void a_failure_is_explained_by_few_operations_though_many_show_it_sooner() throws Exception {
+        List<Event> events = new ArrayList<>();
+        List<Long> elements = LongStream.rangeClosed(1, 42).boxed().toList();
+        for (long element : elements) {
+            add(events, 0, EventType.INVOKE, "enqueue", element);
+            add(events, 0, EventType.OK, "enqueue", element);
+        }
+        for (long element : elements) {
+            add(events, 0, EventType.INVOKE, "dequeue", Nil.NIL);
+            add(events, 0, EventType.OK, "dequeue", element <= 40 ? element : 83 - element);
+        }
+
+        Verdict verdict = check(Subject.QUEUE, events);
+
+        assertThat(verdict.anomalies().get(0).operations()).hasSize(3);
+        assertThat(verdict.facts()).containsEntry("smallest_prefix", false);
     }
 
     /** For the mutants. */

@@ -112,6 +112,10 @@ class CheckersTest {
             bank       | 3 | read;[0];[[0,5]] / read;null;[[0,5],[1,5]]                  | asks for some accounts
             bank       | 1 | read;null;[[0,5],[1,5]] / read;[0,1];[[0,10]]               | lacks the account 1, unlike
             bank       | 1 | read;null;[[0,5],[1,5]] / read;null;[[2,5],[3,5]]           | lacks the accounts 0, 1 and has the accounts 2, 3
+            bank       | 1 | read;null;[[0,5],[1,5]] / read;[0];[[0,-3]]                 | negative-balance
+            bank       | 3 | read;[0,1];[[0,5],[1,5]] / read;[1,2];[[1,5],[2,7]]         | asks for some accounts
+            bank       | 3 | read;null;[[0,5],["0",0],[1,5]]                             | is no list of
+            linear-set | 1 | add;1;1 / add;2;2 / read-final;null;[2]                     | had been added
             bank       | 3 | transfer;[0,1,1];[0,1,1] / read;null;[]                     | no read shows an account
             """)
     void a_read_is_judged_by_what_it_has_asked(String name, int exitCode, String rows, String words)
