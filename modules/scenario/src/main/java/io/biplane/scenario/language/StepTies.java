@@ -71,7 +71,7 @@ record StepTies(List<Tree> steps) {
                 .isPresent();
     }
 
-    private static boolean isNamedBy(Tree step, Tree fault) {
+    static boolean isNamedBy(Tree step, Tree fault) {
         return step.at(Remedy.Heal.FACTS.word())
                 .filter(what -> words(what).contains(id(fault)))
                 .isPresent();

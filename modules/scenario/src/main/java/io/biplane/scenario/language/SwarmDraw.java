@@ -304,16 +304,28 @@ final class SwarmDraw {
     }
 
     private boolean isBehindFork(Tree step) {
-        Tree variant = variants.get(0);
-        Tree asRun = StepKeys.stepsOf(variant).get(StepKeys.stepsOf(file).indexOf(step));
-        return fork.filter(at -> Forks.isBehind(asRun, StepKeys.stepsOf(variant), at))
+        int index = StepKeys.stepsOf(file).indexOf(step);
+        return fork.filter(at -> variants.stream()
+                        .map(StepKeys::stepsOf)
+                        .allMatch(steps -> Forks.isBehind(steps.get(index), steps, at)))
                 .isPresent();
+    }
+
+    /** A remedy goes with its fault, and one that looks out for a state does so from the start. */
+    private boolean isAwaitedBeforeFork(Tree fault) {
+        return ties.steps().stream()
+                .anyMatch(remedy -> remedy.at(StepKeys.WHEN.name()).isPresent()
+                        && (StepTies.isNamedBy(remedy, fault)
+                                || ties.endedBy(remedy).contains(fault)));
     }
 
     private void omissions() {
         List<Tree> all = omissible();
         List<String> gone = gone(all, shared());
-        List<Tree> own = all.stream().filter(this::isBehindFork).toList();
+        List<Tree> own = all.stream()
+                .filter(this::isBehindFork)
+                .filter(step -> !isAwaitedBeforeFork(step))
+                .toList();
         // The seed of the mark needs a fault behind it as all others do.
         if (!seeds.equals(shared()) || gone.containsAll(ids(own))) {
             gone.removeAll(ids(own));

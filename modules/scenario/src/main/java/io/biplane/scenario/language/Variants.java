@@ -7,6 +7,7 @@ import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Variant;
@@ -87,8 +88,16 @@ final class Variants {
                 .map(fork -> Map.entry(
                         fork,
                         steps.stream()
-                                .map(step -> Forks.isBehind(step, steps, fork))
+                                .map(step -> !isDefiniteFollower(step)
+                                        && Forks.isBehind(step, steps, fork))
                                 .toList()));
+    }
+
+    /** No seed draws it, so its wait may end on either side of the mark, as in a run's copy. */
+    private static boolean isDefiniteFollower(Tree step) {
+        return Forks.awaited(step).isPresent()
+                && TreeWriter.write(StepKeys.STEP.draw(step, "", new ReadContext(0)))
+                        .equals(TreeWriter.write(step));
     }
 
     private static List<Compared> compared(Tree.Mapping compare, Tree file, ReadContext context) {

@@ -35,6 +35,7 @@ final class IdleFaultsTest {
             dead(n3)             | 6m  | kill: n3 |
             dead(n3)             | 1m  | set_setting: { virtual_cluster: system, setting: server.time_until_store_dead, value: 75s } | at least
             dead(n3)             | 2m  | set_setting: { virtual_cluster: system, setting: server.time_until_store_dead, value: 75s } |
+            dead(n3)             | 1m  | clock_jump: { node: all_nodes, by: 10m } |
             all_binaries(24.2)   | 1m  | kill: n3 | never holds: the newest binary in this scenario is 24.1
             finalized(main 24.2) | 1m  | kill: n3 | never holds
             all_binaries(24.2)   | 1m  | upgrade_binary: { node: all_nodes, version: "24.2" } |

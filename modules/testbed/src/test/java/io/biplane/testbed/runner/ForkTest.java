@@ -79,6 +79,34 @@ class ForkTest {
     }
 
     @Test
+    void a_wait_moves_no_step_across_the_mark_in_one_variant_alone() throws Exception {
+        ScenarioFile compared = file(TEXT
+                + "  - { after: away, wait: 400ms..1500ms, id: next, slow_cpu: { node: n1, factor: 2 }, for: 1ms..90ms }\n"
+                + "compare: { timeline.away.at: [100ms, 1500ms] }\n" + FROM);
+
+        for (ScenarioFile file : List.of(compared, file(compared.expanded(2)))) {
+            assertThat(file.scenarios(2))
+                    .extracting(variant -> variant.steps("next").get(0).forNanos())
+                    .containsOnly(
+                            compared.scenarios(7).get(0).steps("next").get(0).forNanos());
+        }
+    }
+
+    @Test
+    void all_seeds_look_out_for_the_same_states_before_the_mark() throws Exception {
+        ScenarioFile healed = file(TEXT
+                        + "  - { at: 3s, id: apart, isolate: n2 }\n"
+                        + "  - { when: suspect(n2), id: whole, heal: apart }\n" + FROM)
+                .swarming();
+        Set<Integer> counts = new TreeSet<>();
+        for (long seed = 1; seed <= 20; seed++) {
+            counts.add(healed.scenarios(seed).get(0).steps("whole").size());
+        }
+
+        assertThat(counts).hasSize(1);
+    }
+
+    @Test
     void futures_differ_though_no_step_does() throws Exception {
         ScenarioFile forked = file(TEXT + FROM + "\nfaults: none");
         List<Long> one = digests(forked, 1);

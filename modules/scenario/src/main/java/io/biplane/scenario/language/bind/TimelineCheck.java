@@ -137,7 +137,10 @@ final class TimelineCheck {
                 ? SettingDefinition.STORE_DEAD_NANOS_MIN
                 : SettingText.durationNanos(
                         SettingsRegistry.instance().find(setting).orElseThrow().defaultValue());
-        if (horizonNanos <= soonestNanos) {
+        // Silence is measured by clocks.
+        boolean areClocksTrue =
+                all.stream().noneMatch(step -> step.verb() instanceof MachineFault.OfClock);
+        if (areClocksTrue && horizonNanos <= soonestNanos) {
             note(
                     dead.position(),
                     dead + " does not hold before the horizon " + DurationText.print(horizonNanos)

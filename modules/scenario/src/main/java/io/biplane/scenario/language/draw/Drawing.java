@@ -87,14 +87,16 @@ public final class Drawing {
         Supplier<Tree> drawing = () -> StepKeys.STEP.draw(step, TIMELINE + "." + id, context);
         int failuresBefore = context.failures();
         Tree shared = drawing.get();
+        // Not by a wait as it is drawn, which may reach the mark in some variants alone.
+        boolean waits = Forks.awaited(step).isPresent();
         if (ownSeed == fork.seed()
                 || context.failures() > failuresBefore
-                || !Forks.isBehind(shared, timeline, fork)) {
+                || !Forks.isBehind(waits ? step : shared, timeline, fork)) {
             return shared;
         }
         // Its time may be drawn too, and must not fall into the past that all seeds share.
         Tree own = context.drawnBy(ownSeed, drawing);
-        return Forks.isBehind(own, timeline, fork) ? own : shared;
+        return waits || Forks.isBehind(own, timeline, fork) ? own : shared;
     }
 
     private List<Tree> firings(Tree.Mapping step) {
