@@ -160,10 +160,18 @@ record Rewritten(
                         window -> ids.contains(window.step()) && window.fromNanos() < beforeNanos);
     }
 
+    /** Only then does the delay of a step that comes after it begin. */
+    private boolean isComplete(String idOrGroup, long beforeNanos) {
+        return scenario.steps(idOrGroup).stream()
+                .allMatch(step -> fired.stream()
+                        .anyMatch(window -> window.step().equals(step.id())
+                                && window.untilNanos().orElse(Long.MAX_VALUE) < beforeNanos));
+    }
+
     /** A step that waits for something; a delay that may be running already stays. */
     private TimelineStep redrawn(TimelineStep own, TimelineStep other, long fromNanos) {
         boolean isAhead = own.trigger() instanceof StepTrigger.After after
-                && !hasFired(after.stepId(), fromNanos);
+                && !isComplete(after.stepId(), fromNanos);
         return new TimelineStep(
                 own.id(),
                 own.group(),

@@ -120,6 +120,14 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
             }
 
             @Override
+            public void stepCompleted(FaultWindow window) {
+                fired.replaceAll(one ->
+                        one.step().equals(window.step()) && one.fromNanos() == window.fromNanos()
+                                ? window
+                                : one);
+            }
+
+            @Override
             public void progress(Scenario running, long atNanos) {
                 reached[0] = atNanos;
             }

@@ -253,6 +253,7 @@ final class Shrinker {
     private void steps() {
         Tree whole = best;
         leaveOut(Cuts.steps(whole), kept -> Cuts.keeping(whole, kept));
+        firstOf(Variations.withoutATrigger(best, judge, trials));
     }
 
     private void points() {
@@ -278,7 +279,8 @@ final class Shrinker {
      */
     private boolean fewerStepsWithMoreLoad(Tree loaded) {
         List<Tree> steps = Cuts.steps(best);
-        Optional<Tree> load = loaded.at(Cuts.LOAD).map(this::runnable);
+        Optional<Tree> load =
+                loaded.at(Cuts.LOAD).map(loads -> Variations.runnable(loads, best, judge));
         if (steps.isEmpty() || load.filter(some -> !some.keys().isEmpty()).isEmpty()) {
             return false;
         }
@@ -296,22 +298,6 @@ final class Shrinker {
             boldly(best, scenario().horizonNanos());
         }
         return hasFewer;
-    }
-
-    /** Those of some loads for which the smallest file still has a virtual cluster and gateways. */
-    private Tree runnable(Tree loads) {
-        Tree runnable = loads;
-        for (String name : loads.keys()) {
-            boolean runs = Overlay.set(
-                            best,
-                            List.of(Cuts.LOAD, name),
-                            loads.at(name).orElseThrow(),
-                            any -> true)
-                    .flatMap(file -> judge.read(text(Cuts.until(file, scenario().horizonNanos()))))
-                    .isPresent();
-            runnable = runs ? runnable : Overlay.without(runnable, List.of(name));
-        }
-        return runnable;
     }
 
     /** Keys that a file may have and need not. */

@@ -33,7 +33,7 @@ record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> 
     /** For the console. */
     String words() {
         String wall = String.format(Locale.ROOT, "%.1fs wall", wallNanos / 1e9);
-        if (work.cpuNanos <= 0 || work.runs == 0) {
+        if (work.cpuNanos <= 0 || work.runs == 0 || work.virtualNanos == 0) {
             return wall;
         }
         return String.format(
@@ -43,7 +43,7 @@ record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> 
                         + " collecting garbage; %s",
                 work.runs * HOUR_NANOS / work.cpuNanos,
                 work.virtualNanos / 1e9 / work.runs,
-                work.events * 1e9 / Math.max(1, work.virtualNanos),
+                work.events * 1e9 / work.virtualNanos,
                 work.cpuNanos / 1e9 / work.runs,
                 100.0 * work.simulatingNanos / work.cpuNanos,
                 wall);

@@ -42,6 +42,10 @@ class RewrittenTest {
     }
 
     private static FaultWindow fired(String step, long atNanos) {
+        return fired(step, atNanos, OptionalLong.empty());
+    }
+
+    private static FaultWindow fired(String step, long atNanos, OptionalLong untilNanos) {
         return new FaultWindow(
                 step,
                 new FaultWindow.Action("pause", true, true, FaultWindow.Subject.PROCESSOR),
@@ -49,7 +53,7 @@ class RewrittenTest {
                 List.of(),
                 true,
                 atNanos,
-                OptionalLong.empty(),
+                untilNanos,
                 OptionalLong.empty());
     }
 
@@ -106,7 +110,9 @@ class RewrittenTest {
     void a_step_that_waits_for_another_is_drawn_anew_until_it_has_fired() throws Exception {
         String steps = "{ at: 1s, id: go, mark: go },"
                 + " { after: go, wait: 2s..3s, id: still, pause: n1, for: 1s..9s }";
-        FaultWindow[] fired = {fired("go", SECOND), fired("still", 3 * SECOND)};
+        FaultWindow[] fired = {
+            fired("go", SECOND, OptionalLong.of(SECOND)), fired("still", 3 * SECOND)
+        };
         List<TimelineStep> early = futures(steps, 0, fired);
         List<TimelineStep> waiting = futures(steps, 2 * SECOND, fired);
         List<TimelineStep> late = futures(steps, 4 * SECOND, fired);
@@ -115,6 +121,18 @@ class RewrittenTest {
         assertThat(waiting.stream().map(TimelineStep::trigger).distinct()).hasSize(1);
         assertThat(waiting.stream().map(TimelineStep::forNanos).distinct()).hasSizeGreaterThan(1);
         assertThat(late.stream().distinct()).hasSize(1);
+    }
+
+    @Test
+    void a_wait_is_drawn_anew_while_the_step_before_it_lasts() throws Exception {
+        String steps = "{ at: 1s, id: go, pause: n2, for: 2s },"
+                + " { after: go, wait: 2s..3s, id: still, pause: n1, for: 1s }";
+        FaultWindow[] fired = {
+            fired("go", SECOND, OptionalLong.of(3 * SECOND)), fired("still", 5 * SECOND)
+        };
+
+        assertThat(futures(steps, 2 * SECOND, fired).stream().distinct()).hasSizeGreaterThan(1);
+        assertThat(futures(steps, 4 * SECOND, fired).stream().distinct()).hasSize(1);
     }
 
     /** Seen to fail: most futures killed the node and never started it. */

@@ -204,6 +204,24 @@ class ShrinkerTest {
                 .containsExactly("second");
     }
 
+    @Test
+    void when_aFaultOnlyBringsAStateAbout_then_itGoesAndWhatWaitedHasATime() throws Exception {
+        String triggered = """
+                scenario: a trigger
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                timeline:
+                  - { at: 100ms, id: trigger, kill: n3 }
+                  - { when: down(n3), wait: 150ms, id: wrong, sql: { virtual_cluster: main, statement: SELECT 1, rows: ["2"] } }
+                horizon: 20s
+                """;
+
+        Shrunk shrunk = shrink(ScenarioEngine.installed().orElseThrow(), 1, triggered);
+
+        assertThat(shrunk.scenario().timeline())
+                .extracting(step -> step.id())
+                .containsExactly("wrong");
+    }
+
     /** Each of the two would make a file that is refused, and the run as long as it was. */
     @Test
     void a_cut_takes_quiet_windows_and_waiting_steps_that_lie_behind_it() throws Exception {

@@ -127,6 +127,21 @@ public final class Cuts {
                 .map(scalar -> ((Tree.Scalar) scalar).text());
     }
 
+    /** The file in which steps that waited for a state fire when they did, by their ids. */
+    public static Tree timed(Tree file, Map<String, Long> firedAtNanos) {
+        String when = StepKeys.WHEN.name();
+        List<Tree> steps = new ArrayList<>();
+        for (Tree step : steps(file)) {
+            Tree free = Overlay.without(Overlay.without(step, when), StepKeys.WAIT.name());
+            steps.add(step.at(when)
+                    .flatMap(state -> text(step, StepKeys.ID.name()))
+                    .map(firedAtNanos::get)
+                    .map(nanos -> with(free, scalar(DurationText.print(nanos)), AT))
+                    .orElse(step));
+        }
+        return withSteps(file, steps);
+    }
+
     /** The file that ends at an instant, with what it has until then. */
     public static Tree until(Tree file, long endNanos) {
         boolean mayEndEarly = steps(file).stream()

@@ -1,0 +1,59 @@
+package io.biplane.cli.shrink;
+
+import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.syntax.Overlay;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.testbed.runner.shrink.Cuts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Changes of a failing file that take a judge to make, unlike {@link Cuts}. */
+final class Variations {
+    private Variations() {}
+
+    /** Those of some loads for which a file still has a virtual cluster and gateways. */
+    static Tree runnable(Tree loads, Tree file, Judge judge) {
+        long horizonNanos = judge.read(TreeWriter.write(file)).orElseThrow().horizonNanos();
+        Tree runnable = loads;
+        for (String name : loads.keys()) {
+            boolean runs = Overlay.set(
+                            file,
+                            List.of(Cuts.LOAD, name),
+                            loads.at(name).orElseThrow(),
+                            any -> true)
+                    .flatMap(loaded ->
+                            judge.read(TreeWriter.write(Cuts.until(loaded, horizonNanos))))
+                    .isPresent();
+            runnable = runs ? runnable : Overlay.without(runnable, List.of(name));
+        }
+        return runnable;
+    }
+
+    /**
+     * Files with one step less, in which what waited for a state fires when it did: a fault may be
+     * needed for no more than to bring that state about. None if no step waits for one.
+     */
+    static List<Tree> withoutATrigger(Tree file, Judge judge, Trials trials) {
+        if (Cuts.steps(file).size() < 2
+                || Cuts.steps(file).stream()
+                        .allMatch(step -> step.at(StepKeys.WHEN.name()).isEmpty())) {
+            return List.of();
+        }
+        Map<String, Long> firedAtNanos = new TreeMap<>();
+        judge.run(TreeWriter.write(file), trials::isOver)
+                .ifPresent(run -> run.fired()
+                        .forEach(step -> firedAtNanos.put(step.step(), step.fromNanos())));
+        Tree timed = Cuts.timed(file, firedAtNanos);
+        List<Tree> smaller = new ArrayList<>();
+        for (Tree step : Cuts.steps(timed)) {
+            List<Tree> rest = new ArrayList<>(Cuts.steps(timed));
+            rest.remove(step);
+            smaller.add(Cuts.keeping(timed, rest));
+        }
+        return smaller;
+    }
+}
