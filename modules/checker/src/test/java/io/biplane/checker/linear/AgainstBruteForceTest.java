@@ -125,12 +125,23 @@ class AgainstBruteForceTest {
                 checkPrefix(operations, object, verdict, isSplit);
                 checkConflict(operations, object, verdict, isSplit);
                 checkConflict(operations, object, bySearch, isSplit);
-                assertThat(bySearch.anomalies().get(0).lastEventIndex())
-                        .isEqualTo(verdict.anomalies().get(0).lastEventIndex());
+                checkPrefix(operations, object, bySearch, isSplit);
+                checkSameEvent(verdict.anomalies().get(0), bySearch.anomalies().get(0));
             }
         }
         // Both answers must be common, or the comparison shows nothing.
         assertThat(valid).isBetween(histories / 20, histories * 19 / 20);
+    }
+
+    /**
+     * Of two smallest conflicts, one may have to wait for a failure that the other does not need.
+     */
+    private static void checkSameEvent(Anomaly one, Anomaly other) {
+        assertThat(Anomaly.lastEventOf(other.operations()))
+                .isEqualTo(Anomaly.lastEventOf(one.operations()));
+        if (one.operations().equals(other.operations())) {
+            assertThat(other.lastEventIndex()).isEqualTo(one.lastEventIndex());
+        }
     }
 
     private static Judge.Answer soonOrNever(List<Operation> operations, Model<?> model)
