@@ -51,12 +51,9 @@ public final class BankChecker {
         List<Operation> answered = operations.stream()
                 .filter(read -> read.isOk() && reads.contains(read.f()))
                 .toList();
-        int accountCount = rules.accounts.orElseGet(() -> accounts(answered.stream()
-                        .flatMap(read -> Row.allOf(read.output()).stream()
-                                .filter(rows -> namesNone(read) || showsWhatItAsks(read, rows)))
-                        .flatMap(List::stream)
-                        .map(Row::key))
-                .size());
+        // Only a read that names accounts can have asked for some of them.
+        int accountCount = rules.accounts.orElseGet(() ->
+                answered.stream().allMatch(BankChecker::namesNone) ? 0 : accountCount(answered));
         for (Operation read : answered) {
             Optional<List<Row>> rows = Row.allOf(read.output())
                     .filter(all -> accounts(all.stream().map(Row::key)).size() == all.size());
@@ -86,6 +83,15 @@ public final class BankChecker {
         }
         expected.total.ifPresent(total -> report.fact("total", total));
         return report.verdict("reads of all accounts");
+    }
+
+    /** Of all reads that are answered as they asked. */
+    private static int accountCount(List<Operation> reads) {
+        Stream<Row> shown = reads.stream()
+                .flatMap(read -> Row.allOf(read.output()).stream()
+                        .filter(rows -> namesNone(read) || showsWhatItAsks(read, rows)))
+                .flatMap(List::stream);
+        return accounts(shown.map(Row::key)).size();
     }
 
     private static boolean namesNone(Operation read) {

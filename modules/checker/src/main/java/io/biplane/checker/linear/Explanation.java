@@ -187,8 +187,7 @@ final class Explanation {
                 : Optional.empty();
         if (sign.isEmpty() && failure.usesShortcuts && usesSigns && !conflict.isSmallest()) {
             // Of the history as it is: what is forgotten would be counted as unknown.
-            sign = QuickRefutations.byCount(
-                    failure.model, Operations.prefix(failure.operations, failure.end));
+            sign = QuickRefutations.byCount(failure.model, failure.prefix());
         }
         sign.ifPresent(found -> text.append(found.text()).append(";\n"));
         Part<S> part = new Part<>(failure.model, conflict.forgotten());
@@ -200,8 +199,7 @@ final class Explanation {
             return List.of();
         }
         Map<Integer, Operation> known = new LinkedHashMap<>();
-        Operations.prefix(failure.operations, failure.end)
-                .forEach(operation -> known.put(operation.id(), operation));
+        failure.prefix().forEach(operation -> known.put(operation.id(), operation));
         if (zones.isEmpty() && sign.isEmpty()) {
             text.append(inWords(part, stuck, known));
         }

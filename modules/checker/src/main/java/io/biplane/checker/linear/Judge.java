@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Decides one part by the cheapest means that can: zones for registers with unique values, signs
@@ -136,9 +135,10 @@ final class Judge<S> {
         Limits first = new Limits(Math.min(share, enough), limits.memoryBytesMax());
         SearchResult<S> result = new Search<>(part, false).run(first);
         long steps = result.steps();
-        // Briefly first: either way may use up what it is given where the other ends at once.
-        for (long each : new TreeSet<>(List.of(Math.min(share, BRIEF_TRIES * enough), share))) {
-            if (result instanceof SearchResult.GaveUp<S> && part.unknownCount > 0) {
+        if (result instanceof SearchResult.GaveUp<S> && part.unknowns.length > 0) {
+            // Briefly first: either way may use up what it is given where the other ends at once.
+            long brief = BRIEF_TRIES * enough;
+            for (long each : brief < share ? List.of(brief, share) : List.of(share)) {
                 Result decided = approximate(part, new Limits(each, limits.memoryBytesMax()));
                 steps += decided.steps();
                 if (decided.answer() != Answer.UNKNOWN) {
@@ -177,7 +177,9 @@ final class Judge<S> {
     /** Fits or is unknown: by ever more of the last unknown operations, while that is decided. */
     static <S> Result soonOrNever(Part<S> part, Limits limits) {
         long steps = 0;
-        for (int recent = 1; recent < part.unknownCount && steps < limits.stepsMax(); recent *= 2) {
+        for (int recent = 1;
+                recent < part.unknowns.length && steps < limits.stepsMax();
+                recent *= 2) {
             SearchResult<S> result = Search.ofRecent(part, recent)
                     .run(new Limits(limits.stepsMax() - steps, limits.memoryBytesMax()));
             steps += result.steps();

@@ -39,8 +39,6 @@ final class Part<S> {
     final List<int[]> members = new ArrayList<>();
     /** By question its first bit, counted from that of the first question. */
     final int[] firstBits;
-    /** Bits of all questions. */
-    final int unknownCount;
     /** The operations of unknown outcome, by invocation. */
     final int[] unknowns;
     /** Per operation of unknown outcome where it stands among those. */
@@ -81,7 +79,6 @@ final class Part<S> {
             firstBits[kind] = bits;
             bits += members.get(kind).length;
         }
-        this.unknownCount = bits;
         this.unknowns = Arrays.stream(events)
                 .filter(event -> event >= 0 && kinds[event] >= 0)
                 .toArray();

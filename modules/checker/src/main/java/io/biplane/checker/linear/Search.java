@@ -113,7 +113,8 @@ final class Search<S> {
         this.isRelaxed = isRelaxed;
         this.window = new Window(part);
         this.slotWords = (part.slotCount + 63) / 64;
-        this.unknownWords = isRelaxed ? 0 : ((recent > 0 ? recent : part.unknownCount) + 63) / 64;
+        this.unknownWords =
+                isRelaxed ? 0 : ((recent > 0 ? recent : part.unknowns.length) + 63) / 64;
         this.visited = new ConfigurationSet(slotWords, unknownWords);
     }
 

@@ -316,7 +316,7 @@ public final class BankModel implements Model<BankModel.Balances> {
         return balances.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Measured: sums of any size, and accounts looked up by name. */
+    /** Our choice, after one profile: sums are of any size, and accounts are looked up by name. */
     @Override
     public int transitionCost() {
         return 6;

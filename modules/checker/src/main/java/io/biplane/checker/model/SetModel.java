@@ -35,7 +35,7 @@ public final class SetModel implements Model<SetState> {
 
     /** By element if nothing in the history reads the whole set. */
     public static SetModel of(List<Operation> history) {
-        boolean isRead = history.stream().anyMatch(operation -> operation.isRead());
+        boolean isRead = history.stream().anyMatch(Operation::isRead);
         return isRead ? whole() : byElement();
     }
 
