@@ -152,12 +152,9 @@ record Rewritten(
                 .orElseGet(() -> hasFired(own.id(), fromNanos));
     }
 
-    private boolean hasFired(String idOrGroup, long beforeNanos) {
-        List<String> ids =
-                scenario.steps(idOrGroup).stream().map(TimelineStep::id).toList();
+    private boolean hasFired(String id, long beforeNanos) {
         return fired.stream()
-                .anyMatch(
-                        window -> ids.contains(window.step()) && window.fromNanos() < beforeNanos);
+                .anyMatch(window -> window.step().equals(id) && window.fromNanos() < beforeNanos);
     }
 
     /** Only then does the delay of a step that comes after it begin. */

@@ -287,12 +287,9 @@ final class Shrinker {
         Tree busy = Cuts.until(
                 Overlay.set(best, Cuts.LOAD, load.get()).orElseThrow(),
                 scenario().horizonNanos());
-        List<Tree> candidates = new ArrayList<>();
-        for (Tree step : steps) {
-            List<Tree> rest = new ArrayList<>(steps);
-            rest.remove(step);
-            candidates.add(Cuts.withSteps(busy, Cuts.steps(Cuts.keeping(best, rest))));
-        }
+        List<Tree> candidates = Variations.eachWithoutAStep(best).stream()
+                .map(less -> Cuts.withSteps(busy, Cuts.steps(less)))
+                .toList();
         boolean hasFewer = firstOf(candidates).isPresent();
         if (hasFewer) {
             boldly(best, scenario().horizonNanos());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Changes of a failing file that take a judge to make, unlike {@link Cuts}. */
+/** Changes of a failing file that are made of several {@link Cuts}, most with a judge. */
 final class Variations {
     private Variations() {}
 
@@ -47,12 +47,16 @@ final class Variations {
         judge.run(TreeWriter.write(file), trials::isOver)
                 .ifPresent(run -> run.fired()
                         .forEach(step -> firedAtNanos.put(step.step(), step.fromNanos())));
-        Tree timed = Cuts.timed(file, firedAtNanos);
+        return eachWithoutAStep(Cuts.timed(file, firedAtNanos));
+    }
+
+    /** For each of its steps, the file without that one. */
+    static List<Tree> eachWithoutAStep(Tree file) {
         List<Tree> smaller = new ArrayList<>();
-        for (Tree step : Cuts.steps(timed)) {
-            List<Tree> rest = new ArrayList<>(Cuts.steps(timed));
+        for (Tree step : Cuts.steps(file)) {
+            List<Tree> rest = new ArrayList<>(Cuts.steps(file));
             rest.remove(step);
-            smaller.add(Cuts.keeping(timed, rest));
+            smaller.add(Cuts.keeping(file, rest));
         }
         return smaller;
     }

@@ -222,6 +222,23 @@ class ShrinkerTest {
                 .containsExactly("wrong");
     }
 
+    /** By that {@code blame} knows when the wait of a later step begins. */
+    @Test
+    void a_judge_tells_when_each_step_was_complete() {
+        Judge judge = new Judge(ScenarioEngine.installed().orElseThrow(), "a.yaml", "test");
+
+        Judge.Judged run = judge.run("""
+                scenario: a
+                clusters: { east: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                timeline: [{ at: 100ms, pause: n1, for: 200ms }]
+                horizon: 1s
+                """, () -> false).orElseThrow();
+
+        assertThat(run.fired())
+                .extracting(step -> step.untilNanos())
+                .containsExactly(OptionalLong.of(300_000_000L));
+    }
+
     /** Each of the two would make a file that is refused, and the run as long as it was. */
     @Test
     void a_cut_takes_quiet_windows_and_waiting_steps_that_lie_behind_it() throws Exception {

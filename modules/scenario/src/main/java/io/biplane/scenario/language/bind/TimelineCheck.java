@@ -90,9 +90,7 @@ final class TimelineCheck {
         }
         List<TimelineStep> all = Stream.concat(steps.stream(), beside.stream()).toList();
         steps.forEach(step -> checkVersion(step, clusters, all));
-        List<ClusterSpec> specs = clusters.names().stream()
-                .flatMap(names -> clusters.spec(names).stream())
-                .toList();
+        List<ClusterSpec> specs = clusters.bound();
         for (TimelineStep step : steps) {
             if (step.trigger() instanceof StepTrigger.When when && !specs.isEmpty()) {
                 checkCondition(when.condition(), specs, all);

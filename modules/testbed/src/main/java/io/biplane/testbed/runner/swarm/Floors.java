@@ -113,15 +113,11 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
 
         /** Of a swarm of one file; before a mark, of the steps that its runs had. */
         private static Map<String, Reach.Firing> fired(Swarm swarm) {
-            Map<String, Reach.Firing> fired = new TreeMap<>();
+            Map<String, Reach.Firing> fired = swarm.fired();
             for (Scenario written : swarm.files().get(0).header().scenarios()) {
                 Reach.addFired(
                         fired, written, TriedFaults.owed(written), step -> Reach.Firing.NEVER);
             }
-            swarm.runs()
-                    .forEach(run -> run.reach()
-                            .fired()
-                            .forEach((step, has) -> fired.merge(step, has, Reach.Firing::or)));
             return fired;
         }
 

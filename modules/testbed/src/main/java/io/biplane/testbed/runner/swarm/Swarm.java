@@ -211,18 +211,21 @@ public record Swarm(
      * {@link #prefixOf}.
      */
     public List<String> neverFired() {
-        TreeMap<String, Reach.Firing> most = new TreeMap<>();
-        for (File file : files) {
-            String prefix = prefixOf(file);
-            only(file)
-                    .runs
-                    .forEach(run -> run.reach()
-                            .fired()
-                            .forEach((step, firing) ->
-                                    most.merge(prefix + step, firing, Reach.Firing::or)));
-        }
-        most.values().removeIf(firing -> firing != Reach.Firing.NEVER);
-        return List.copyOf(most.keySet());
+        return files.stream()
+                .flatMap(file -> only(file).fired().entrySet().stream()
+                        .filter(step -> step.getValue() == Reach.Firing.NEVER)
+                        .map(step -> prefixOf(file) + step.getKey()))
+                .sorted()
+                .toList();
+    }
+
+    /** Of a swarm of one file: the most that each step came to in the runs that had it. */
+    Map<String, Reach.Firing> fired() {
+        Map<String, Reach.Firing> most = new TreeMap<>();
+        runs.forEach(run -> run.reach()
+                .fired()
+                .forEach((step, has) -> most.merge(step, has, Reach.Firing::or)));
+        return most;
     }
 
     /** How many runs are of files that have a verb. */
