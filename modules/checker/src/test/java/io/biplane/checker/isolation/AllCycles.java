@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The definitions, spelled out a second time: all dependencies of a small history by looking at
@@ -80,7 +82,7 @@ final class AllCycles {
                     continue;
                 }
                 for (Object key : List.of("x", "y")) {
-                    if (isLists && (overwrites(a, b, key) || isLast(a, key) && hasUnseen(b, key))) {
+                    if (isWrittenNext(a, b, key)) {
                         edges.get(a).add(new Edge(b, "ww"));
                     }
                     if (isLists ? sees(a, b, key) : reads(a, b, key)) {
@@ -145,6 +147,10 @@ final class AllCycles {
             }
         }
         return -1;
+    }
+
+    private boolean isWrittenNext(int a, int b, Object key) {
+        return isLists && (overwrites(a, b, key) || isLast(a, key) && hasUnseen(b, key));
     }
 
     private boolean overwrites(int a, int b, Object key) {
@@ -264,6 +270,26 @@ final class AllCycles {
         }
     }
 
+    /** Whether overwrites go in a circle also if those of unknown outcome among them aborted. */
+    private boolean closesWithoutUnknown(List<Integer> nodes) {
+        int n = nodes.size();
+        int[] sure = IntStream.range(0, n)
+                .filter(place -> operations.get(nodes.get(place)).isOk())
+                .toArray();
+        for (int i = 0; i < sure.length; i++) {
+            int from = sure[i];
+            int to = i + 1 < sure.length ? sure[i + 1] : sure[0] + n;
+            boolean isOfOneKey = Stream.of("x", "y")
+                    .anyMatch(key -> IntStream.range(from, to)
+                            .allMatch(at -> isWrittenNext(
+                                    nodes.get(at % n), nodes.get((at + 1) % n), key)));
+            if (!isOfOneKey) {
+                return false;
+            }
+        }
+        return sure.length >= 2;
+    }
+
     private void closed(List<Integer> nodes, List<String> kinds) {
         long realTime = kinds.stream().filter("realtime"::equals).count();
         boolean hasSession = kinds.contains("session");
@@ -281,9 +307,7 @@ final class AllCycles {
         }
         String name;
         if (antiDependencies == 0) {
-            long acknowledged =
-                    nodes.stream().filter(node -> operations.get(node).isOk()).count();
-            boolean isFlow = kinds.contains("wr") || isData && acknowledged < 2;
+            boolean isFlow = kinds.contains("wr") || isData && !closesWithoutUnknown(nodes);
             name = isFlow ? "G1c" : "G0";
         } else if (antiDependencies == 1) {
             name = "G-single";
