@@ -136,9 +136,6 @@ class WireLawsTest {
     }
 
     private void damage(WireCodec<?> codec, int messages, int changes) {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        // The first exception loads classes.
-        readDamaged(bytes(values.draw(codec.messageClass())), 1);
         for (int i = 0; i < messages; i++) {
             byte[] bytes = bytes(values.draw(codec.messageClass()));
             long most = ALLOCATED_FLAT_BYTES + ALLOCATED_PER_BYTE * bytes.length;
@@ -149,13 +146,23 @@ class WireLawsTest {
                 int at = random.nextInt(bytes.length);
                 byte before = bytes[at];
                 bytes[at] ^= (byte) (1 + random.nextInt(255));
-                long allocated = threads.getCurrentThreadAllocatedBytes();
-                readDamaged(bytes, bytes.length);
-                allocated = threads.getCurrentThreadAllocatedBytes() - allocated;
-                assertThat(allocated).as("%s of %d bytes", codec, bytes.length).isLessThan(most);
+                if (allocatedToRead(bytes) >= most) {
+                    // The first refusal of each kind loads classes; what the bytes cost comes
+                    // again.
+                    assertThat(allocatedToRead(bytes))
+                            .as("%s of %d bytes", codec, bytes.length)
+                            .isLessThan(most);
+                }
                 bytes[at] = before;
             }
         }
+    }
+
+    private long allocatedToRead(byte[] bytes) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        readDamaged(bytes, bytes.length);
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     /**
