@@ -15,10 +15,10 @@ import java.util.Set;
  * Decides one part by the cheapest means that can: zones for registers with unique values, signs
  * that something is wrong or, for some objects, that nothing is, a search.
  *
- * <p>A search that does not end soon is tried in two ways that have far fewer configurations.
- * Operations of unknown outcome take effect soon or never: what fits there fits in earnest. They
- * may take effect any number of times: what fails there fails in earnest. Only then it goes on to
- * its limits.
+ * <p>A search that does not end soon is tried in two ways that have far fewer configurations. Few
+ * operations of unknown outcome take effect, and soon: what fits there fits in earnest. They may
+ * take effect any number of times: what fails there fails in earnest. Only then it goes on to its
+ * limits.
  *
  * @param <S> the model's states
  */
@@ -35,7 +35,7 @@ final class Judge<S> {
     private static final long FIRST_STEPS_PER_EVENT = 200;
     private static final long FIRST_STEPS_PER_QUESTION = 4;
 
-    /** Times the first try that the two ways get before they get their share. Our choice. */
+    /** Times the first try that the way which refutes gets before its share. Our choice. */
     private static final int BRIEF_TRIES = 2;
 
     private final Model<S> model;
@@ -136,14 +136,13 @@ final class Judge<S> {
         SearchResult<S> result = new Search<>(part, false).run(first);
         long steps = result.steps();
         if (result instanceof SearchResult.GaveUp<S> && part.unknowns.length > 0) {
-            // Briefly first: either way may use up what it is given where the other ends at once.
-            long brief = BRIEF_TRIES * enough;
-            for (long each : brief < share ? List.of(brief, share) : List.of(share)) {
-                Result decided = approximate(part, new Limits(each, limits.memoryBytesMax()));
-                steps += decided.steps();
-                if (decided.answer() != Answer.UNKNOWN) {
-                    return decided.after(steps);
-                }
+            Result decided = approximate(
+                    part,
+                    Math.min(share, BRIEF_TRIES * enough),
+                    new Limits(share, limits.memoryBytesMax()));
+            steps += decided.steps();
+            if (decided.answer() != Answer.UNKNOWN) {
+                return decided.after(steps);
             }
         }
         if (result instanceof SearchResult.GaveUp<S> && steps < limits.stepsMax()) {
@@ -163,34 +162,37 @@ final class Judge<S> {
         return Result.unknown(steps, progress);
     }
 
-    /** By allowing unknown operations more than they can do, and less; each within the limits. */
-    private static <S> Result approximate(Part<S> part, Limits limits) {
-        SearchResult<S> relaxed = new Search<>(part, true).run(limits);
-        if (relaxed instanceof SearchResult.Stuck<S> stuck) {
-            // What reached an event by using unknown operations again did not fit up to there.
-            return Result.fails(relaxed.steps(), false, 0, guess(part, stuck));
+    /**
+     * By allowing unknown operations more than they can do, and less; each within the limits. Most
+     * histories are valid, so the search that can only refute is brief at first.
+     */
+    private static <S> Result approximate(Part<S> part, long briefSteps, Limits limits) {
+        SearchResult<S> relaxed =
+                new Search<>(part, true).run(new Limits(briefSteps, limits.memoryBytesMax()));
+        long steps = relaxed.steps();
+        if (!(relaxed instanceof SearchResult.Stuck<S>)) {
+            Result soon = soonOrNever(part, limits);
+            steps += soon.steps();
+            if (soon.answer() == Answer.FITS) {
+                return soon.after(steps);
+            }
         }
-        Result soon = soonOrNever(part, limits);
-        return soon.after(relaxed.steps() + soon.steps());
+        if (relaxed instanceof SearchResult.GaveUp<S> && briefSteps < limits.stepsMax()) {
+            relaxed = new Search<>(part, true).run(limits);
+            steps += relaxed.steps();
+        }
+        // What reached an event by using unknown operations again did not fit up to there.
+        return relaxed instanceof SearchResult.Stuck<S> stuck
+                ? Result.fails(steps, false, 0, guess(part, stuck))
+                : Result.unknown(steps, "");
     }
 
-    /** Fits or is unknown: by ever more of the last unknown operations, while that is decided. */
+    /** Fits or is unknown. */
     static <S> Result soonOrNever(Part<S> part, Limits limits) {
-        long steps = 0;
-        for (int recent = 1;
-                recent < part.unknowns.length && steps < limits.stepsMax();
-                recent *= 2) {
-            SearchResult<S> result = Search.ofRecent(part, recent)
-                    .run(new Limits(limits.stepsMax() - steps, limits.memoryBytesMax()));
-            steps += result.steps();
-            if (result instanceof SearchResult.Found<S>) {
-                return Result.fits(steps, false);
-            }
-            if (result instanceof SearchResult.GaveUp<S>) {
-                break;
-            }
-        }
-        return Result.unknown(steps, "");
+        SearchResult<S> result = new BestFirstSearch<>(part).run(limits);
+        return result instanceof SearchResult.Found<S>
+                ? Result.fits(result.steps(), false)
+                : Result.unknown(result.steps(), "");
     }
 
     /** What fits nowhere, and what brought the states it finds. */

@@ -69,8 +69,11 @@ final class Window {
         }
     }
 
-    /** Goes back to an earlier event. */
-    void backTo(int target) {
+    /** Goes on, or back, to an event. */
+    void moveTo(int target) {
+        while (at < target) {
+            forward();
+        }
         while (at > target) {
             int event = part.events[--at];
             if (event < 0) {

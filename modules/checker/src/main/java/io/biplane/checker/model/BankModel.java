@@ -222,8 +222,37 @@ public final class BankModel implements Model<BankModel.Balances> {
         boolean isComplete = !isWhole(operation)
                 || seen.size() == places.size()
                         && rules.total.map(sum(seen)::equals).orElse(true);
-        Optional<Balances> refused = Optional.empty();
-        return state -> isComplete ? shown(state, seen) : refused;
+        List<Row> rows = seen.entrySet().stream()
+                .map(row -> new Row(places.get(row.getKey()), row.getValue()))
+                .toList();
+        return new Transition<>() {
+            @Override
+            public Optional<Balances> apply(Balances state) {
+                return isComplete ? shown(state, rows) : Optional.empty();
+            }
+
+            @Override
+            public boolean isReadOnlyFrom(Balances state) {
+                return rows.stream().allMatch(row -> state.accounts[row.place].isKnown);
+            }
+
+            @Override
+            public double distance(Balances state) {
+                return difference(state, rows);
+            }
+        };
+    }
+
+    /** By how much the known balances differ from those that a read shows, all together. */
+    private static double difference(Balances state, List<Row> rows) {
+        double sum = 0;
+        for (Row row : rows) {
+            Account account = state.accounts[row.place];
+            if (account.isKnown) {
+                sum += Math.abs(account.amount.doubleValue() - row.balance.doubleValue());
+            }
+        }
+        return sum;
     }
 
     private Optional<Balances> moved(Balances state, Transfer transfer) {
@@ -244,17 +273,16 @@ public final class BankModel implements Model<BankModel.Balances> {
     }
 
     /** What a read shows is known from then on. */
-    private Optional<Balances> shown(Balances state, Map<Object, BigInteger> seen) {
+    private Optional<Balances> shown(Balances state, List<Row> rows) {
         Account[] after = state.accounts;
-        for (Map.Entry<Object, BigInteger> row : seen.entrySet()) {
-            int place = places.get(row.getKey());
-            Account account = after[place];
-            if (!account.shows(row.getValue(), rules.allowsNegative)) {
+        for (Row row : rows) {
+            Account account = after[row.place];
+            if (!account.shows(row.balance, rules.allowsNegative)) {
                 return Optional.empty();
             }
             if (!account.isKnown) {
                 after = after == state.accounts ? after.clone() : after;
-                after[place] = Account.of(row.getValue());
+                after[row.place] = Account.of(row.balance);
             }
         }
         boolean isNew = after != state.accounts;
@@ -327,6 +355,9 @@ public final class BankModel implements Model<BankModel.Balances> {
         // A transfer makes two accounts; the others are references.
         return 320 + 8L * state.accounts.length;
     }
+
+    /** What a read shows of one account. */
+    private record Row(int place, BigInteger balance) {}
 
     /** Money moved. */
     private record Transfer(Object from, Object to, BigInteger amount) {}

@@ -53,7 +53,8 @@ public final class CounterModel implements Model<Number> {
             return Transition.readOnly(state -> true);
         }
         Number seen = number(operation, operation.output());
-        return Transition.readOnly(state -> state.equals(seen));
+        return Transition.readOnly(
+                seen::equals, state -> Math.abs(state.doubleValue() - seen.doubleValue()));
     }
 
     private Transition<Number> addAndGet(Operation operation) throws ModelMismatchException {

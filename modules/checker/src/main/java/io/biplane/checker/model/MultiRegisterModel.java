@@ -160,7 +160,10 @@ public final class MultiRegisterModel implements Model<Registers> {
         boolean isKnown = operation.isOk();
         if (steps.stream().allMatch(Step::isRead)) {
             return Transition.readOnly(
-                    state -> !isKnown || steps.stream().allMatch(read -> shows(state, read)));
+                    state -> !isKnown || steps.stream().allMatch(read -> shows(state, read)),
+                    state -> steps.stream()
+                            .filter(read -> isKnown && !shows(state, read))
+                            .count());
         }
         return state -> {
             Registers after = state;

@@ -2,6 +2,7 @@ package io.biplane.checker.model;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 /**
  * One operation with its result, as a partial function on states.
@@ -26,6 +27,14 @@ public interface Transition<S> {
     }
 
     /**
+     * Whether that holds of this state and of all that can come of it. False is always right; true
+     * must be.
+     */
+    default boolean isReadOnlyFrom(S state) {
+        return isReadOnly();
+    }
+
+    /**
      * The one state it ever leads to: an operation whose outcome is known from wherever it is
      * allowed, one of unknown outcome from wherever it changes anything. Empty is always right; a
      * state must be.
@@ -37,6 +46,15 @@ public interface Transition<S> {
     /** Whether it leads to its target from every state. False is always right; true must be. */
     default boolean isUnconditional() {
         return false;
+    }
+
+    /**
+     * How far a state is from one in which the operation can have had its result, in any unit: the
+     * less the nearer. It only guides the search to the operations of unknown outcome that are
+     * missing there. By default all states in which it does not fit are equally far.
+     */
+    default double distance(S state) {
+        return apply(state).isPresent() ? 0 : 1;
     }
 
     /** A transition that leads to a state wherever it is allowed. */
@@ -60,8 +78,8 @@ public interface Transition<S> {
         };
     }
 
-    /** A transition that changes nothing and is allowed where {@code fits} says so. */
-    static <S> Transition<S> readOnly(Predicate<S> fits) {
+    /** A transition that changes nothing, is allowed where it fits, and knows its distance. */
+    static <S> Transition<S> readOnly(Predicate<S> fits, ToDoubleFunction<S> distance) {
         return new Transition<>() {
             @Override
             public Optional<S> apply(S state) {
@@ -72,6 +90,16 @@ public interface Transition<S> {
             public boolean isReadOnly() {
                 return true;
             }
+
+            @Override
+            public double distance(S state) {
+                return distance.applyAsDouble(state);
+            }
         };
+    }
+
+    /** A transition that changes nothing and is allowed where {@code fits} says so. */
+    static <S> Transition<S> readOnly(Predicate<S> fits) {
+        return readOnly(fits, state -> fits.test(state) ? 0 : 1);
     }
 }

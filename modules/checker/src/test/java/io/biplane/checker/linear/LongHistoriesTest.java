@@ -264,10 +264,21 @@ class LongHistoriesTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void a_counter_whose_clients_all_time_out_now_and_then_is_found_correct() throws Exception {
+        List<Event> events = played(Subject.COUNTER, 5_000, Outages.SOME, new Dice(1));
+
+        Verdict verdict = LinearizabilityChecker.check(
+                Operations.pair(events), new CounterModel(), new Limits(120_000_000, 64L << 20));
+
+        assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.VALID);
+    }
+
     /** A search would have to try every moment at which each unknown dequeue took effect. */
     @Test
     void a_queue_that_loses_more_than_unknown_dequeues_can_have_taken_is_found() throws Exception {
-        List<Event> events = played(Subject.QUEUE, 2_000, new Dice(1));
+        List<Event> events = played(Subject.QUEUE, 2_000, Outages.NONE, new Dice(1));
         for (long element = 1; element <= 500; element++) {
             add(events, 9_999, EventType.INVOKE, "enqueue", -element);
             add(events, 9_999, EventType.OK, "enqueue", -element);
@@ -315,7 +326,7 @@ class LongHistoriesTest {
     }
 
     private static void judge(Subject subject, int operations, long seed) throws Exception {
-        List<Event> events = played(subject, operations, new Dice(seed));
+        List<Event> events = played(subject, operations, Outages.NONE, new Dice(seed));
         Verdict verdict = check(subject, events);
         assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.VALID);
         // A value that nobody ever put there.
@@ -344,12 +355,13 @@ class LongHistoriesTest {
     }
 
     /** Each operation takes effect at one instant between its events. */
-    private static List<Event> played(Subject subject, int operations, Dice dice) {
+    private static List<Event> played(Subject subject, int operations, Outages outages, Dice dice) {
         subject.reset();
         List<Event> events = new ArrayList<>();
         String[] asked = new String[CLIENTS];
         Object[] input = new Object[CLIENTS];
         Object[] output = new Object[CLIENTS];
+        int[] numbers = new int[CLIENTS];
         long[] names = new long[CLIENTS];
         for (int c = 0; c < CLIENTS; c++) {
             names[c] = c - CLIENTS;
@@ -361,12 +373,14 @@ class LongHistoriesTest {
                 input[c] = subject.input(asked[c], dice);
                 output[c] = null;
                 add(events, names[c], EventType.INVOKE, asked[c], input[c]);
-                begun++;
+                numbers[c] = begun++;
             } else if (output[c] == null) {
-                output[c] = subject.run(asked[c], input[c]);
+                output[c] = outages.lose(numbers[c], dice)
+                        ? Optional.empty()
+                        : subject.run(asked[c], input[c]);
             } else {
                 Optional<?> result = (Optional<?>) output[c];
-                boolean isUnknown = dice.chance(subject.unknownPercent);
+                boolean isUnknown = dice.chance(subject.unknownPercent) || outages.hit(numbers[c]);
                 EventType type = isUnknown
                         ? EventType.INFO
                         : result.isPresent() ? EventType.OK : EventType.FAIL;

@@ -265,9 +265,23 @@ class MoreLongHistoriesTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void a_correct_object_is_found_so_though_all_clients_time_out_now_and_then(Subject subject)
+            throws Exception {
+        List<Operation> history = Operations.pair(played(
+                subject, subject == Subject.BANK ? 1_500 : 5_000, Outages.SOME, new Dice(1)));
+
+        Verdict verdict = LinearizabilityChecker.check(
+                history, subject.model.apply(history), new Limits(300_000_000, 512L << 20));
+
+        assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.VALID);
+    }
+
     private static void judge(Subject subject, int operations, long seed) throws Exception {
         Dice dice = new Dice(seed);
-        List<Event> events = played(subject, operations, dice);
+        List<Event> events = played(subject, operations, Outages.NONE, dice);
         Verdict verdict = check(subject, events);
         assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.VALID);
         // More often than releases of unknown outcome can explain.
@@ -292,11 +306,12 @@ class MoreLongHistoriesTest {
     /**
      * Each operation takes effect at one instant between its events; one in a hundred is unknown.
      */
-    private static List<Event> played(Subject subject, int operations, Dice dice) {
+    private static List<Event> played(Subject subject, int operations, Outages outages, Dice dice) {
         subject.reset();
         List<Event> events = new ArrayList<>();
         Object[][] asked = new Object[CLIENTS][];
         List<Optional<Optional<Object>>> given = new ArrayList<>();
+        int[] numbers = new int[CLIENTS];
         long[] names = new long[CLIENTS];
         for (int c = 0; c < CLIENTS; c++) {
             names[c] = c - CLIENTS;
@@ -307,12 +322,17 @@ class MoreLongHistoriesTest {
             if (asked[c] == null) {
                 asked[c] = subject.ask(dice);
                 add(events, names[c], EventType.INVOKE, (String) asked[c][0], asked[c][1]);
-                begun++;
+                numbers[c] = begun++;
             } else if (given.get(c).isEmpty()) {
-                given.set(c, Optional.of(subject.run((String) asked[c][0], asked[c][1], dice)));
+                given.set(
+                        c,
+                        Optional.of(
+                                outages.lose(numbers[c], dice)
+                                        ? Optional.empty()
+                                        : subject.run((String) asked[c][0], asked[c][1], dice)));
             } else {
                 Optional<Object> result = given.get(c).get();
-                boolean isUnknown = dice.chance(1);
+                boolean isUnknown = dice.chance(1) || outages.hit(numbers[c]);
                 EventType type = isUnknown
                         ? EventType.INFO
                         : result.isPresent() ? EventType.OK : EventType.FAIL;
