@@ -10,15 +10,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Decides one part by the cheapest means that can: zones for registers with unique values, signs
  * that something is wrong or, for some objects, that nothing is, a search.
  *
- * <p>A search that does not end soon is tried in two ways that have far fewer configurations. Few
- * operations of unknown outcome take effect, and soon: what fits there fits in earnest. They may
- * take effect any number of times: what fails there fails in earnest. Only then it goes on to its
- * limits.
+ * <p>A search that does not end soon is tried in ways that meet far fewer configurations.
+ * Operations of unknown outcome take effect soon or never, or as few as will do: what fits there
+ * fits in earnest. They may take effect any number of times: what fails there fails in earnest.
+ * Only then it goes on to its limits.
  *
  * @param <S> the model's states
  */
@@ -35,7 +36,7 @@ final class Judge<S> {
     private static final long FIRST_STEPS_PER_EVENT = 200;
     private static final long FIRST_STEPS_PER_QUESTION = 4;
 
-    /** Times the first try that the way which refutes gets before its share. Our choice. */
+    /** Times the first try that two of the ways get before they get their share. Our choice. */
     private static final int BRIEF_TRIES = 2;
 
     private final Model<S> model;
@@ -136,13 +137,12 @@ final class Judge<S> {
         SearchResult<S> result = new Search<>(part, false).run(first);
         long steps = result.steps();
         if (result instanceof SearchResult.GaveUp<S> && part.unknowns.length > 0) {
-            Result decided = approximate(
-                    part,
-                    Math.min(share, BRIEF_TRIES * enough),
-                    new Limits(share, limits.memoryBytesMax()));
-            steps += decided.steps();
-            if (decided.answer() != Answer.UNKNOWN) {
-                return decided.after(steps);
+            for (Supplier<Result> way : approximations(part, BRIEF_TRIES * enough, share, limits)) {
+                Result decided = way.get();
+                steps += decided.steps();
+                if (decided.answer() != Answer.UNKNOWN) {
+                    return decided.after(steps);
+                }
             }
         }
         if (result instanceof SearchResult.GaveUp<S> && steps < limits.stepsMax()) {
@@ -162,33 +162,51 @@ final class Judge<S> {
         return Result.unknown(steps, progress);
     }
 
-    /**
-     * By allowing unknown operations more than they can do, and less; each within the limits. Most
-     * histories are valid, so the search that can only refute is brief at first.
-     */
-    private static <S> Result approximate(Part<S> part, long briefSteps, Limits limits) {
-        SearchResult<S> relaxed =
-                new Search<>(part, true).run(new Limits(briefSteps, limits.memoryBytesMax()));
-        long steps = relaxed.steps();
-        if (!(relaxed instanceof SearchResult.Stuck<S>)) {
-            Result soon = soonOrNever(part, limits);
-            steps += soon.steps();
-            if (soon.answer() == Answer.FITS) {
-                return soon.after(steps);
-            }
+    /** In their order. Some briefly first: one may use up its share where another ends at once. */
+    private static <S> List<Supplier<Result>> approximations(
+            Part<S> part, long briefSteps, long shareSteps, Limits limits) {
+        Limits brief = new Limits(Math.min(briefSteps, shareSteps), limits.memoryBytesMax());
+        Limits share = new Limits(shareSteps, limits.memoryBytesMax());
+        List<Supplier<Result>> ways = new ArrayList<>(List.of(
+                () -> relaxed(part, brief),
+                () -> soonOrNever(part, brief),
+                () -> bestFirst(part, share)));
+        if (briefSteps < shareSteps) {
+            ways.addAll(List.of(() -> soonOrNever(part, share), () -> relaxed(part, share)));
         }
-        if (relaxed instanceof SearchResult.GaveUp<S> && briefSteps < limits.stepsMax()) {
-            relaxed = new Search<>(part, true).run(limits);
-            steps += relaxed.steps();
-        }
+        return ways;
+    }
+
+    /** Fails or is unknown. */
+    private static <S> Result relaxed(Part<S> part, Limits limits) {
+        SearchResult<S> relaxed = new Search<>(part, true).run(limits);
         // What reached an event by using unknown operations again did not fit up to there.
         return relaxed instanceof SearchResult.Stuck<S> stuck
-                ? Result.fails(steps, false, 0, guess(part, stuck))
-                : Result.unknown(steps, "");
+                ? Result.fails(relaxed.steps(), false, 0, guess(part, stuck))
+                : Result.unknown(relaxed.steps(), "");
+    }
+
+    /** Fits or is unknown: by ever more of the last unknown operations, while that is decided. */
+    static <S> Result soonOrNever(Part<S> part, Limits limits) {
+        long steps = 0;
+        for (int recent = 1;
+                recent < part.unknowns.length && steps < limits.stepsMax();
+                recent *= 2) {
+            SearchResult<S> result = Search.ofRecent(part, recent)
+                    .run(new Limits(limits.stepsMax() - steps, limits.memoryBytesMax()));
+            steps += result.steps();
+            if (result instanceof SearchResult.Found<S>) {
+                return Result.fits(steps, false);
+            }
+            if (result instanceof SearchResult.GaveUp<S>) {
+                break;
+            }
+        }
+        return Result.unknown(steps, "");
     }
 
     /** Fits or is unknown. */
-    static <S> Result soonOrNever(Part<S> part, Limits limits) {
+    static <S> Result bestFirst(Part<S> part, Limits limits) {
         SearchResult<S> result = new BestFirstSearch<>(part).run(limits);
         return result instanceof SearchResult.Found<S>
                 ? Result.fits(result.steps(), false)

@@ -1,11 +1,14 @@
 package io.biplane.checker.linear;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
- * The complete search for a linearization of one part, through its {@link StateSpace}.
+ * The search for a linearization of one part, through its {@link StateSpace}.
  *
  * <p>Of unknown operations asking the same thing it does not matter which takes effect: they never
  * return. And a configuration that has used more of them than one met before, and is otherwise the
@@ -15,6 +18,9 @@ import java.util.Optional;
  * operation fit at once; what another can stand for is not tried ({@link Candidates}). Each
  * configuration is entered once. When all fail, the furthest event reached is the end of the
  * smallest failing prefix.
+ *
+ * <p>Operations of unknown outcome pile up, and so do their subsets. A search {@link #ofRecent}
+ * forgets all but the last few, which keeps it linear in the events.
  *
  * @param <S> the model's states
  */
@@ -26,6 +32,9 @@ final class Search<S> {
 
     private final Part<S> part;
     private final boolean isRelaxed;
+    /** How many of the last unknown operations may take effect; 0 for all. */
+    private final int recent;
+
     private final StateSpace<S> space;
     private final Window window;
     /** The way to the current configuration; the search's stack. */
@@ -66,10 +75,24 @@ final class Search<S> {
      *     is no linearization if this finds none, and nothing is known if it does
      */
     Search(Part<S> part, boolean isRelaxed) {
+        this(part, isRelaxed, 0);
+    }
+
+    private Search(Part<S> part, boolean isRelaxed, int recent) {
         this.part = part;
+        this.recent = recent;
         this.isRelaxed = isRelaxed;
-        this.space = new StateSpace<>(part, isRelaxed ? 0 : part.unknowns.length);
+        this.space =
+                new StateSpace<>(part, isRelaxed ? 0 : recent > 0 ? recent : part.unknowns.length);
         this.window = space.window;
+    }
+
+    /**
+     * A search in which an unknown operation takes effect before so many others are invoked, or
+     * never. What it finds is a linearization; nothing is known if it finds none.
+     */
+    static <S> Search<S> ofRecent(Part<S> part, int recent) {
+        return new Search<>(part, false, recent);
     }
 
     SearchResult<S> run(Limits limits) {
@@ -104,7 +127,11 @@ final class Search<S> {
 
     /** Goes on from the window's event until an operation returns that has to be chosen. */
     private boolean enter(int state, int lastEffect, long[] bits) {
+        int invoked = window.unknownCount();
         int returning = space.advance(state, bits);
+        for (int place = invoked; recent > 0 && place < window.unknownCount(); place++) {
+            StateSpace.clear(bits, recentBit(part.unknowns[place]));
+        }
         if (returning != StateSpace.END && space.visit(state, bits)) {
             push(returning, state, lastEffect, bits);
         }
@@ -149,17 +176,45 @@ final class Search<S> {
         return new SearchResult.DeadEnd<>(space.state(way[way.length - 1]), effects);
     }
 
-    /** The operations to linearize next; of unknown ones that ask the same, one. */
+    /** The operations to linearize next. */
     private int[] candidates(int returning, int state, long[] bits) {
         Candidates<S> candidates = space.pending(returning, state, bits);
+        IntConsumer unknown = operation -> space.consider(operation, returning, state, candidates);
+        if (recent > 0) {
+            eachRecent(bits, unknown);
+        } else {
+            oneOfEachKind(bits, unknown);
+        }
+        return space.inOrder(candidates);
+    }
+
+    private void oneOfEachKind(long[] bits, IntConsumer unused) {
         space.spend(window.kindCount());
         for (int kind = 0; kind < window.kindCount(); kind++) {
             int used = used(kind, window.asked(kind), bits);
             if (used < window.asked(kind)) {
-                space.consider(part.members.get(kind)[used], returning, state, candidates);
+                unused.accept(part.members.get(kind)[used]);
             }
         }
-        return space.inOrder(candidates);
+    }
+
+    /** The newest first; of those that ask the same only the oldest, which is forgotten first. */
+    private void eachRecent(long[] bits, IntConsumer unused) {
+        space.spend(recent);
+        Map<Integer, Integer> oldest = new LinkedHashMap<>();
+        int end = window.unknownCount();
+        for (int i = end - 1; i >= Math.max(0, end - recent); i--) {
+            int operation = part.unknowns[i];
+            if (!StateSpace.isSet(bits, recentBit(operation))) {
+                oldest.put(part.kinds[operation], operation);
+            }
+        }
+        oldest.values().forEach(unused::accept);
+    }
+
+    /** An unknown operation takes over the bit of the one that is forgotten for it. */
+    private int recentBit(int operation) {
+        return 64 * space.slotWords + part.unknownPlaces[operation] % recent;
     }
 
     /**
@@ -170,6 +225,9 @@ final class Search<S> {
         int kind = part.kinds[operation];
         if (kind >= 0 && isRelaxed) {
             return -1;
+        }
+        if (kind >= 0 && recent > 0) {
+            return recentBit(operation);
         }
         return kind < 0
                 ? part.slots[operation]

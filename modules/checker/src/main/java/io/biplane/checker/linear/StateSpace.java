@@ -223,7 +223,7 @@ final class StateSpace<S> {
         bits[slot >> 6] |= 1L << slot;
     }
 
-    private static void clear(long[] bits, int slot) {
+    static void clear(long[] bits, int slot) {
         bits[slot >> 6] &= ~(1L << slot);
     }
 }

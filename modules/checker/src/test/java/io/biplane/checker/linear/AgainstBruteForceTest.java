@@ -117,9 +117,9 @@ class AgainstBruteForceTest {
                     .as(() -> text(operations, hurried))
                     .isIn(answer, Validity.UNKNOWN);
             if (!expected && verdict.facts().get("parts").equals(1L)) {
-                assertThat(soonOrNever(operations, model))
+                assertThat(byFewUnknown(operations, model))
                         .as(() -> text(operations, verdict))
-                        .isEqualTo(Judge.Answer.UNKNOWN);
+                        .containsOnly(Judge.Answer.UNKNOWN);
             }
             if (!expected) {
                 checkPrefix(operations, object, verdict, isSplit);
@@ -144,11 +144,14 @@ class AgainstBruteForceTest {
         }
     }
 
-    private static Judge.Answer soonOrNever(List<Operation> operations, Model<?> model)
+    private static List<Judge.Answer> byFewUnknown(List<Operation> operations, Model<?> model)
             throws Exception {
         List<Operation> possible =
                 operations.stream().filter(Operation::isPossible).toList();
-        return Judge.soonOrNever(new Part<>(model, possible), Limits.DEFAULT).answer();
+        Part<?> part = new Part<>(model, possible);
+        return List.of(
+                Judge.soonOrNever(part, Limits.DEFAULT).answer(),
+                Judge.bestFirst(part, Limits.DEFAULT).answer());
     }
 
     /**

@@ -105,6 +105,10 @@ class LimitsTest {
                 Operations.pair(events), new CounterModel(), new Limits(5_000_000, 1L << 30));
 
         assertThat(verdict.validity()).as(verdict.summary()).isEqualTo(Validity.VALID);
+        Part<Number> part = new Part<>(new CounterModel(), Operations.pair(events));
+        Limits share = new Limits(500_000, 1L << 30);
+        assertThat(Judge.soonOrNever(part, share).answer()).isEqualTo(Judge.Answer.FITS);
+        assertThat(Judge.bestFirst(part, share).answer()).isEqualTo(Judge.Answer.FITS);
     }
 
     @Test
