@@ -2,6 +2,7 @@ package io.biplane.cli.seeds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
  * Seeds as a user names them: {@code 1..200}, {@code 1,5,9}, {@code 1..20,77}. Both ends of a range
  * belong to it; a seed named twice is meant once.
  *
- * @param text as typed
+ * @param text the same for the same seeds, however they were typed
  * @param seeds ascending; at least one
  */
 public record SeedList(String text, List<Long> seeds) {
@@ -49,6 +50,20 @@ public record SeedList(String text, List<Long> seeds) {
                 seeds.add(seed);
             }
         }
-        return new SeedList(text.replaceAll("\\s", ""), new ArrayList<>(seeds));
+        return new SeedList(spelled(seeds), new ArrayList<>(seeds));
+    }
+
+    private static String spelled(TreeSet<Long> seeds) {
+        StringJoiner text = new StringJoiner(",");
+        for (long first : seeds) {
+            if (!seeds.contains(first - 1)) {
+                long last = first;
+                while (seeds.contains(last + 1)) {
+                    last++;
+                }
+                text.add(last == first ? String.valueOf(first) : first + ".." + last);
+            }
+        }
+        return text.toString();
     }
 }

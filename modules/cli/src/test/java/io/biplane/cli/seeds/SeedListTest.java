@@ -25,4 +25,11 @@ class SeedListTest {
                     .isEqualTo(row[1]);
         }
     }
+
+    /** Runs are compared by it. */
+    @Test
+    void theSameSeedsHaveOneText() {
+        assertThat(SeedList.parse("9,3..4, 1, 4..5").text()).isEqualTo("1,3..5,9");
+        assertThat(SeedList.parse("2,1").text()).isEqualTo("1..2");
+    }
 }

@@ -38,6 +38,8 @@ final class IdleFaultsTest {
             dead(n3)             | 1m  | clock_jump: { node: all_nodes, by: 10m } |
             all_binaries(24.2)   | 1m  | kill: n3 | never holds: the newest binary in this scenario is 24.1
             finalized(main 24.2) | 1m  | kill: n3 | never holds
+            finalized(main)      | 1m  | kill: n3 | never holds: all begins with the newest version, 24.1
+            finalized(main)      | 1m  | upgrade_binary: { node: all_nodes, version: "24.2" } |
             all_binaries(24.2)   | 1m  | upgrade_binary: { node: all_nodes, version: "24.2" } |
             """)
     void a_state_that_no_run_comes_to_is_noted(

@@ -6,6 +6,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -111,6 +112,17 @@ final class TimelineCheck {
             note(
                     condition.position(),
                     condition + " never holds: the newest binary in this scenario is " + highest,
+                    "add a step with 'upgrade_binary'");
+        }
+        boolean isNoneBehind = specs.stream()
+                .flatMap(spec -> Stream.concat(
+                        Stream.of(spec.version()),
+                        spec.virtualClusters().stream().map(VirtualClusterSpec::version)))
+                .allMatch(highest::equals);
+        if (condition instanceof Condition.Finalized && wanted.isEmpty() && isNoneBehind) {
+            note(
+                    condition.position(),
+                    condition + " never holds: all begins with the newest version, " + highest,
                     "add a step with 'upgrade_binary'");
         }
         if (condition instanceof Condition.Node node && node.state() == Condition.NodeState.DEAD) {
