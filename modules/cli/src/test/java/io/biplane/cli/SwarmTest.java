@@ -847,6 +847,24 @@ class SwarmTest {
     }
 
     @Test
+    @Tag("slow")
+    void nor_for_a_step_that_might_have_fired_again_behind_it() throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                scenario: a pause that seldom comes again
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 2, rate: 20/s } }
+                horizon: 3s
+                timeline:
+                  - { every: 1s..10m, between: [500ms, 2s], pause: any_node, for: 50ms }
+                  - { at: 1s, mark: m }
+                """);
+        Session session = session("a");
+        assertThat(run(session, "--seeds", "3..4", "--from", "m", "--floor", "faults=1"))
+                .isEqualTo(3);
+        assertThat(session.out()).contains("vacuous  small seed 3", "vacuous  small seed 4");
+    }
+
+    @Test
     void a_step_that_fires_in_one_variant_does_not_count_for_another() throws Exception {
         Files.writeString(folder.resolve("small.yaml"), """
                 scenario: one variant is never tried

@@ -1,9 +1,22 @@
 package io.biplane.scenario.model;
 
+import java.util.List;
+
 /**
  * Where a run leaves that of another seed, as the key {@code from} says.
  *
  * @param atNanos since the run's zero; what is due then is the run's own
  * @param seed draws everything before
+ * @param crossedBy ids of the steps that repeat at drawn intervals from before it to behind it; a
+ *     seed may draw none of their firings there
  */
-public record Fork(long atNanos, long seed) {}
+public record Fork(long atNanos, long seed, List<String> crossedBy) {
+    public Fork {
+        crossedBy = List.copyOf(crossedBy);
+    }
+
+    /** One that no step is known to cross. */
+    public Fork(long atNanos, long seed) {
+        this(atNanos, seed, List.of());
+    }
+}

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeReader;
+import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.runner.shrink.Cuts;
 
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +81,33 @@ class ForkTest {
                 .isNotEqualTo(other.steps("late").get(0).forNanos());
         assertThat(one.steps("soon")).isEqualTo(other.steps("soon"));
         assertThat(digests(forked, 1).get(0)).isEqualTo(digests(forked, 2).get(0));
+    }
+
+    @Test
+    void the_first_firing_behind_the_mark_comes_when_each_seed_draws_it() throws Exception {
+        ScenarioFile forked = file(TEXT
+                + "  - { every: 1500ms..2s, between: [1s, 3s], id: slow, slow_cpu: { node: n1, factor: 2 }, for: 9ms }\n"
+                + FROM);
+        Scenario one = forked.scenarios(1).get(0);
+        Scenario other = forked.scenarios(2).get(0);
+
+        assertThat(one.steps("slow#1")).hasSize(1).isEqualTo(other.steps("slow#1"));
+        assertThat(one.steps("slow#2").get(0).trigger())
+                .isNotEqualTo(other.steps("slow#2").get(0).trigger());
+        assertThat(digests(forked, 1).get(0)).isEqualTo(digests(forked, 2).get(0));
+    }
+
+    @Test
+    void a_run_that_is_cut_before_its_mark_is_still_that_of_the_marks_seed() throws Exception {
+        ScenarioFile forked = file(TEXT.replace("at: 2s, mark", "at: 3s, mark") + FROM);
+        Tree whole = TreeReader.read("fork.yaml", forked.expanded(2), new ArrayList<>())
+                .orElseThrow();
+
+        ScenarioFile cut = file(TreeWriter.write(Cuts.until(whole, 2_600_000_000L)));
+
+        assertThat(cut.scenarios(2).get(0).environment().fork())
+                .contains(new Fork(2_599_000_000L, 7));
+        assertThat(digests(cut, 2).get(0)).isEqualTo(digests(cut, 3).get(0));
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class ScenarioBinder {
         omission.check(expectations, identity.variant(), context);
         Omission.checkVerbs(fields, written, context);
         Expectations judged = omission.expectations(expectations).under(budget);
-        Environment environment = environment(fields, clusters, horizonNanos, Forks.of(tree));
+        Environment environment = environment(fields, clusters, horizonNanos, fork(tree));
         BudgetBinder.noteShortWindows(
                 omission.timeline(), budget, environment.processes().start().maxNanos(), context);
         return noted(new Scenario(
@@ -160,6 +160,11 @@ public final class ScenarioBinder {
                 omission.timeline(),
                 judged,
                 omission.omitted(expectations, judged)));
+    }
+
+    private Optional<Fork> fork(Tree tree) {
+        return Forks.of(tree)
+                .map(fork -> new Fork(fork.atNanos(), fork.seed(), context.crossingFork()));
     }
 
     /** Takes note of settings that will not do what they seem to. */

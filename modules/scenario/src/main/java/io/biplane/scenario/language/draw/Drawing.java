@@ -130,10 +130,24 @@ public final class Drawing {
             }
             String firingId = id + "#" + (firings.size() + 1);
             firings.add(drawStep(at(step, firingId, atNanos), firingId, List.of()));
-            long seed = atNanos < fork.atNanos() ? fork.seed() : ownSeed;
-            atNanos += Math.max(1, context.drawnBy(seed, () -> interval(step, firingId)));
+            atNanos = next(step, firingId, atNanos);
+        }
+        if (between.get().get(0) < fork.atNanos()
+                && between.get().get(1) >= fork.atNanos()
+                && !Forks.hasFixedInterval(step)) {
+            context.crossFork(id);
         }
         return firings;
+    }
+
+    /** When the firing behind one comes. The first behind the fork is each seed's own, too. */
+    private long next(Tree.Mapping step, String firingId, long atNanos) {
+        long shared = atNanos + Math.max(1, interval(step, firingId));
+        if (shared < fork.atNanos()) {
+            return shared;
+        }
+        long own = atNanos + Math.max(1, context.drawnBy(ownSeed, () -> interval(step, firingId)));
+        return own < fork.atNanos() ? shared : own;
     }
 
     private Optional<List<Long>> between(Tree.Mapping step) {

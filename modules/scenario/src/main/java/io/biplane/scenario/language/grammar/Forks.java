@@ -28,9 +28,12 @@ public final class Forks {
      * The same, and reports what is wrong with the mark; the key's form is checked with all others.
      */
     public static Optional<Fork> of(Tree file, ReadContext context) {
+        return from(file).flatMap(from -> bind(from, file, context));
+    }
+
+    private static Optional<Fields> from(Tree file) {
         return file.at(ScenarioKeys.FROM.name())
-                .flatMap(from -> ScenarioKeys.FROM.shape().read(from, new ReadContext(0)))
-                .flatMap(from -> bind(from, file, context));
+                .flatMap(from -> ScenarioKeys.FROM.shape().read(from, new ReadContext(0)));
     }
 
     private static Optional<Fork> bind(Fields from, Tree file, ReadContext context) {
@@ -73,6 +76,15 @@ public final class Forks {
                 .orElse(List.of(fork.seed()));
     }
 
+    /** Whether a step is the mark that a file's {@code from} names. */
+    public static boolean partsAt(Tree step, Tree file) {
+        return from(file)
+                .filter(from -> !from.isBroken())
+                .map(from -> from.value(ScenarioKeys.FROM_MARK))
+                .filter(name -> markOf(step).equals(Optional.of(name)))
+                .isPresent();
+    }
+
     /** The name of a step that is a mark. */
     public static Optional<String> markOf(Tree step) {
         return step.at(VerbKeys.MARK.word())
@@ -106,6 +118,11 @@ public final class Forks {
                             .findFirst());
         }
         return false;
+    }
+
+    /** Whether a step with {@code every} has one time there, and nothing to draw. */
+    public static boolean hasFixedInterval(Tree step) {
+        return step.at(StepKeys.EVERY.name()).flatMap(Forks::nanos).isPresent();
     }
 
     /** The id of the step that one comes {@code after}. */

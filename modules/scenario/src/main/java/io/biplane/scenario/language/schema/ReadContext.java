@@ -24,6 +24,7 @@ public final class ReadContext {
     private final List<Note> notes = new ArrayList<>();
     private final List<Note> passedOver = new ArrayList<>();
     private final List<SourcePosition> leftOut = new ArrayList<>();
+    private final List<String> crossingFork = new ArrayList<>();
     private final Map<Problem, Long> horizonsNanos = new LinkedHashMap<>();
     private boolean hasChosen;
 
@@ -105,6 +106,16 @@ public final class ReadContext {
     /** Notes what is no mistake and may surprise. */
     public void note(SourcePosition position, String text) {
         notes.add(new Note(position, text));
+    }
+
+    /** A step repeats at drawn intervals from before the mark of {@code from} to behind it. */
+    public void crossFork(String stepId) {
+        crossingFork.add(stepId);
+    }
+
+    /** The ids of those. */
+    public List<String> crossingFork() {
+        return List.copyOf(crossingFork);
     }
 
     /** An expectation is no part of this variant. */

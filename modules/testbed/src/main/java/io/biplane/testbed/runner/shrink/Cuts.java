@@ -5,6 +5,7 @@ import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
@@ -44,6 +45,8 @@ public final class Cuts {
     private static final String AT = StepKeys.AT.name();
     private static final String AFTER = StepKeys.AFTER.name();
     private static final String FOR = StepKeys.FOR.name();
+
+    private static final long LAST_MOMENT_NANOS = 1_000_000;
 
     private static final SourcePosition NOWHERE = new SourcePosition("shrunk", 1, 1, "");
 
@@ -153,6 +156,10 @@ public final class Cuts {
                 boolean isLonger =
                         at.isPresent() && at.getAsLong() + nanos(step, FOR).orElse(0) > endNanos;
                 steps.add(isLonger ? lasting(step, endNanos - at.getAsLong()) : step);
+            } else if (Forks.partsAt(step, file)) {
+                // It says whose seed draws the run, which without it would be another.
+                long lastNanos = Math.max(0, endNanos - LAST_MOMENT_NANOS);
+                steps.add(with(step, scalar(DurationText.print(lastNanos)), AT));
             }
         }
         Tree cut = with(

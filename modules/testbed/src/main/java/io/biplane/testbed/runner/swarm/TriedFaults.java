@@ -19,9 +19,11 @@ final class TriedFaults {
     static long beginsAtNanos(Scenario scenario) {
         return scenario.environment()
                 .fork()
+                .filter(fork -> written(scenario)
+                        .filter(TimelineStep::disturbs)
+                        .anyMatch(step -> earliestNanos(step, scenario) >= fork.atNanos()
+                                || fork.crossedBy().contains(step.group())))
                 .map(Fork::atNanos)
-                .filter(mark -> written(scenario)
-                        .anyMatch(step -> step.disturbs() && earliestNanos(step, scenario) >= mark))
                 .orElse(0L);
     }
 
