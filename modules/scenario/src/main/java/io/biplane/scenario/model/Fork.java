@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param atNanos since the run's zero; what is due then is the run's own
  * @param seed draws everything before
- * @param crossedBy ids of the steps that repeat at drawn intervals from before it to behind it; a
+ * @param crossedBy ids of the steps whose {@code between} reaches from before it to behind it; a
  *     seed may draw none of their firings there
  */
 public record Fork(long atNanos, long seed, List<String> crossedBy) {

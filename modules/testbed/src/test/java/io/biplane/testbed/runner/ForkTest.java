@@ -14,6 +14,8 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.shrink.Cuts;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -85,9 +87,7 @@ class ForkTest {
 
     @Test
     void the_first_firing_behind_the_mark_comes_when_each_seed_draws_it() throws Exception {
-        ScenarioFile forked = file(TEXT
-                + "  - { every: 1500ms..2s, between: [1s, 3s], id: slow, slow_cpu: { node: n1, factor: 2 }, for: 9ms }\n"
-                + FROM);
+        ScenarioFile forked = file(TEXT + repeating("1500ms..2s", "[1s, 3s]") + FROM);
         Scenario one = forked.scenarios(1).get(0);
         Scenario other = forked.scenarios(2).get(0);
 
@@ -95,6 +95,34 @@ class ForkTest {
         assertThat(one.steps("slow#2").get(0).trigger())
                 .isNotEqualTo(other.steps("slow#2").get(0).trigger());
         assertThat(digests(forked, 1).get(0)).isEqualTo(digests(forked, 2).get(0));
+    }
+
+    /** A step that waits for the last firing would come before the mark with some. */
+    @Test
+    void whether_there_is_one_is_the_same_for_all_seeds() throws Exception {
+        ScenarioFile forked = file(TEXT + repeating("1s..3s", "[1s, 3s]") + FROM);
+        Set<Boolean> isRepeated = new TreeSet<>();
+        for (long seed = 1; seed <= 20; seed++) {
+            isRepeated.add(forked.scenarios(seed).get(0).steps("slow#2").isEmpty());
+        }
+
+        assertThat(isRepeated).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'[1s, 3s]', true", "'[1s, 2s]', false", "'[2s, 3s]', false"})
+    void a_step_crosses_the_mark_by_its_between_whatever_is_drawn(String between, boolean crosses)
+            throws Exception {
+        Scenario scenario =
+                file(TEXT + repeating("9s", between) + FROM).scenarios(1).get(0);
+
+        assertThat(scenario.environment().fork().orElseThrow().crossedBy().contains("slow"))
+                .isEqualTo(crosses);
+    }
+
+    private static String repeating(String every, String between) {
+        return "  - { every: " + every + ", between: " + between
+                + ", id: slow, slow_cpu: { node: n1, factor: 2 }, for: 9ms }\n";
     }
 
     @Test

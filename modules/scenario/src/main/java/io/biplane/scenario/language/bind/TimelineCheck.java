@@ -123,7 +123,7 @@ final class TimelineCheck {
             note(
                     condition.position(),
                     condition + " never holds: all begins with the newest version, " + highest,
-                    "add a step with 'upgrade_binary'");
+                    "begin with an older one, and add a step with 'upgrade_binary'");
         }
         if (condition instanceof Condition.Node node && node.state() == Condition.NodeState.DEAD) {
             checkDead(node, specs, all);

@@ -130,24 +130,26 @@ public final class Drawing {
             }
             String firingId = id + "#" + (firings.size() + 1);
             firings.add(drawStep(at(step, firingId, atNanos), firingId, List.of()));
-            atNanos = next(step, firingId, atNanos);
+            atNanos = next(step, firingId, atNanos, between.get().get(1));
         }
-        if (between.get().get(0) < fork.atNanos()
-                && between.get().get(1) >= fork.atNanos()
-                && !Forks.hasFixedInterval(step)) {
+        if (between.get().get(0) < fork.atNanos() && between.get().get(1) > fork.atNanos()) {
             context.crossFork(id);
         }
         return firings;
     }
 
-    /** When the firing behind one comes. The first behind the fork is each seed's own, too. */
-    private long next(Tree.Mapping step, String firingId, long atNanos) {
+    /**
+     * When the firing behind one comes. The first behind the fork is each seed's own, too; but not
+     * whether there is one, since a step before the fork may wait for the last.
+     */
+    private long next(Tree.Mapping step, String firingId, long atNanos, long untilNanos) {
         long shared = atNanos + Math.max(1, interval(step, firingId));
         if (shared < fork.atNanos()) {
             return shared;
         }
         long own = atNanos + Math.max(1, context.drawnBy(ownSeed, () -> interval(step, firingId)));
-        return own < fork.atNanos() ? shared : own;
+        boolean isEitherBehind = own >= fork.atNanos() && Math.max(shared, own) <= untilNanos;
+        return atNanos >= fork.atNanos() || isEitherBehind ? own : shared;
     }
 
     private Optional<List<Long>> between(Tree.Mapping step) {

@@ -120,11 +120,6 @@ public final class Forks {
         return false;
     }
 
-    /** Whether a step with {@code every} has one time there, and nothing to draw. */
-    public static boolean hasFixedInterval(Tree step) {
-        return step.at(StepKeys.EVERY.name()).flatMap(Forks::nanos).isPresent();
-    }
-
     /** The id of the step that one comes {@code after}. */
     public static Optional<String> awaited(Tree step) {
         return text(step, StepKeys.AFTER.name());

@@ -108,7 +108,7 @@ public final class ReadContext {
         notes.add(new Note(position, text));
     }
 
-    /** A step repeats at drawn intervals from before the mark of {@code from} to behind it. */
+    /** The {@code between} of a step reaches from before the mark of {@code from} to behind it. */
     public void crossFork(String stepId) {
         crossingFork.add(stepId);
     }

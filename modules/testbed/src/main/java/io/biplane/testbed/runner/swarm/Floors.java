@@ -49,7 +49,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             });
             if (counts.isEmpty() && faults > 0) {
                 missed.add("faults: there is none to try, in the files or of those that --faults"
-                        + " leaves; add one, or give --floor faults=0");
+                        + " leaves; add one, or give --floor faults=0" + ofMark(swarm));
             }
             for (Swarm.File file : swarm.files()) {
                 missed.addAll(missed(swarm.only(file), file, counts));
