@@ -848,7 +848,7 @@ class SwarmTest {
 
     @Test
     @Tag("slow")
-    void nor_for_a_step_that_might_have_fired_again_behind_it() throws Exception {
+    void a_run_is_vacuous_if_a_step_across_the_mark_fires_only_before_it() throws Exception {
         Files.writeString(folder.resolve("small.yaml"), """
                 scenario: a pause that seldom comes again
                 clusters: { e: { nodes: 3, storage: heap } }

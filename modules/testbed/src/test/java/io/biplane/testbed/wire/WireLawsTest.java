@@ -147,8 +147,7 @@ class WireLawsTest {
                 byte before = bytes[at];
                 bytes[at] ^= (byte) (1 + random.nextInt(255));
                 if (allocatedToRead(bytes) >= most) {
-                    // The first refusal of each kind loads classes; what the bytes cost comes
-                    // again.
+                    // The first refusal of each kind loads classes.
                     assertThat(allocatedToRead(bytes))
                             .as("%s of %d bytes", codec, bytes.length)
                             .isLessThan(most);
@@ -175,7 +174,6 @@ class WireLawsTest {
     @MethodSource("codecs")
     @Tag("slow")
     void when_aLengthIsCorrupt_then_itAllocatesNoMoreThanWhatIsThere(WireCodec<?> codec) {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] tail = "\u00e9".repeat(TAIL_BYTES / 2).getBytes(StandardCharsets.UTF_8);
         byte[] message = bytes(values.draw(codec.messageClass()));
         readDamaged(message, 1);
@@ -189,10 +187,7 @@ class WireLawsTest {
                             .raw(tail)
                             .toBytes();
                     readDamaged(bytes, bytes.length); // links what is called for the first time
-                    long allocated = threads.getCurrentThreadAllocatedBytes();
-                    readDamaged(bytes, bytes.length);
-                    allocated = threads.getCurrentThreadAllocatedBytes() - allocated;
-                    assertThat(allocated)
+                    assertThat(allocatedToRead(bytes))
                             .as("%s, %d elements at %d", codec, count, at)
                             .isLessThan(5L * bytes.length / 2 + EXCEPTION_BYTES);
                 }

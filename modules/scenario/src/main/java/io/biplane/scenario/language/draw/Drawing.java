@@ -143,13 +143,16 @@ public final class Drawing {
      * whether there is one, since a step before the fork may wait for the last.
      */
     private long next(Tree.Mapping step, String firingId, long atNanos, long untilNanos) {
-        long shared = atNanos + Math.max(1, interval(step, firingId));
-        if (shared < fork.atNanos()) {
+        Supplier<Long> drawing = () -> atNanos + Math.max(1, interval(step, firingId));
+        if (atNanos >= fork.atNanos()) {
+            return context.drawnBy(ownSeed, drawing);
+        }
+        long shared = drawing.get();
+        if (shared < fork.atNanos() || shared > untilNanos) {
             return shared;
         }
-        long own = atNanos + Math.max(1, context.drawnBy(ownSeed, () -> interval(step, firingId)));
-        boolean isEitherBehind = own >= fork.atNanos() && Math.max(shared, own) <= untilNanos;
-        return atNanos >= fork.atNanos() || isEitherBehind ? own : shared;
+        long own = context.drawnBy(ownSeed, drawing);
+        return own < fork.atNanos() || own > untilNanos ? shared : own;
     }
 
     private Optional<List<Long>> between(Tree.Mapping step) {
