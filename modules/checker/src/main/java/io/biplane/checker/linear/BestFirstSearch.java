@@ -16,7 +16,7 @@ import java.util.PriorityQueue;
  * an old one, and one that brings a pending operation nearer to fitting before any.
  *
  * <p>Configurations that differ only in unknown operations which are not recent count as one. That
- * keeps the search linear in the events, and is why it may miss a linearization.
+ * keeps their number from growing with the history, and is why it may miss a linearization.
  *
  * @param <S> the model's states
  */

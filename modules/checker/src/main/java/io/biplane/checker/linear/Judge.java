@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * that something is wrong or, for some objects, that nothing is, a search.
  *
  * <p>A search that does not end soon is tried in ways that meet far fewer configurations.
- * Operations of unknown outcome take effect soon or never, or as few as will do: what fits there
+ * Operations of unknown outcome take effect soon or never, or few of any age do: what fits there
  * fits in earnest. They may take effect any number of times: what fails there fails in earnest.
  * Only then it goes on to its limits.
  *
