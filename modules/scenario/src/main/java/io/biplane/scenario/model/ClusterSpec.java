@@ -45,6 +45,12 @@ public record ClusterSpec(
         return nodes.stream().filter(node -> !node.isSpare()).toList();
     }
 
+    /** Of each table range at the start: as many as are asked for and the nodes allow, and odd. */
+    public int voters() {
+        int most = Math.min(storage.replicationFactor(), founders().size());
+        return most % 2 == 0 ? most - 1 : most;
+    }
+
     /** The node of that name. */
     public Optional<NodeSpec> node(String nodeName) {
         return nodes.stream().filter(node -> node.name().equals(nodeName)).findFirst();

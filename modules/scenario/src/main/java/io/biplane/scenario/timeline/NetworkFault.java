@@ -14,7 +14,20 @@ public sealed interface NetworkFault extends Verb {
 
     @Override
     default String label(List<List<String>> names) {
-        return labelled(names, " | ");
+        return isOnAllLinks()
+                ? name() + " among " + String.join(",", names.get(0))
+                : labelled(names, " | ");
+    }
+
+    /**
+     * Whether it is on each link between two nodes, of one cluster or of all: both its sides are
+     * the same {@code all_nodes}. A cut or a loss one way never is; that is {@code isolate}.
+     */
+    default boolean isOnAllLinks() {
+        return !(this instanceof Partition || this instanceof OneWay)
+                && sides().size() == 2
+                && sides().stream().allMatch(side -> Target.GroupKind.ALL_NODES.isAllOf(side))
+                && sides().get(0).toString().equals(sides().get(1).toString());
     }
 
     /**
@@ -200,7 +213,7 @@ public sealed interface NetworkFault extends Verb {
             String lossy = lossFraction == 0 ? "" : " with loss " + Amounts.share(lossFraction);
             String bursts = burstNanos == 0 ? "" : " in bursts of " + Amounts.duration(burstNanos);
             String narrow = bytesPerSecond == 0 ? "" : " at " + Amounts.bandwidth(bytesPerSecond);
-            return labelled(names, " | ") + slower + lossy + bursts + narrow;
+            return NetworkFault.super.label(names) + slower + lossy + bursts + narrow;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.scenario.timeline;
 
 import io.biplane.scenario.source.SourcePosition;
 
+import java.util.List;
 import java.util.Locale;
 
 /** One or more nodes, by name or by the role they have when the step fires. */
@@ -113,6 +114,11 @@ public sealed interface Target {
          * As few voters of the liveness range as break its quorum: 3 of 5, 2 of 3; leaseholder
          * first.
          */
-        LIVENESS_QUORUM
+        LIVENESS_QUORUM;
+
+        /** Whether a side is a group of this kind, and nothing else. */
+        public boolean isAllOf(List<Target> side) {
+            return side.size() == 1 && side.get(0) instanceof Group group && group.kind() == this;
+        }
     }
 }

@@ -96,13 +96,88 @@ final class WithoutEffectNotesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"all_nodes, there are no others", "any_node,"})
-    void so_is_a_fault_of_links_without_a_second_side(String from, String note) throws Exception {
+    @CsvSource(delimiter = '|', textBlock = """
+            one_way: { from: all_nodes, to: others }         | there are no others
+            partition: { between: [[all_nodes], [others]] }  | there are no others
+            one_way: { from: any_node, to: others }          |
+            slow_network: { from: all_nodes, extra: 100ms }  |
+            hold_packets: { from: all_nodes, to: all_nodes } |
+            """)
+    void so_is_a_cut_without_a_second_side(String step, String note) throws Exception {
         assertNoted("""
                 scenario: s
                 clusters: { e: { nodes: 3 } }
-                timeline: [{ at: 1s, slow_network: { from: %s, extra: 100ms } }]
-                """.formatted(from), note);
+                timeline: [{ at: 1s, %s }]
+                """.formatted(step), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes: 3, replication: 1 | kill: follower(main.kv)                     | has one replica
+            nodes: 1                 | kill: follower(main.kv)                     | has one replica
+            nodes: 3, replication: 1 | kill: follower(system.liveness)             |
+            nodes: 3, replication: 1 | kill: leader(main.kv)                       |
+            nodes: 3                 | kill: follower(main.kv)                     |
+            nodes: 2                 | kill: n1                                    | with two nodes
+            nodes: 2, replication: 1 | kill: n1                                    |
+            nodes: 2                 | slow_cpu: { node: n1, factor: 2 }           |
+            """)
+    void so_is_what_counts_on_a_second_replica(String cluster, String step, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { %s } }
+                load: { kv: { workload: kv } }
+                timeline: [{ at: 1s, %s }]
+                """.formatted(cluster, step), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            24.3 | all_binaries(24.3)    | holds when the run begins
+            24.1 | all_binaries(24.3)    | holds when the run begins
+            24.3 | all_binaries(25.2)    |
+            24.3 | finalized(main 24.3)  | holds when the run begins
+            24.1 | finalized(main 24.3)  |
+            24.3 | finalized(main 25.2)  |
+            24.3 | finalized(main)       |
+            """)
+    void so_is_a_wait_for_the_version_that_is_there(String main, String condition, String note)
+            throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters:
+                  e:
+                    nodes: 3
+                    version: "24.3"
+                    virtual_clusters:
+                      main: { version: "%s", settings: { cluster.auto_upgrade.enabled: true } }
+                timeline:
+                  - { at: 1s, upgrade_binary: { node: all_nodes, version: "25.2" } }
+                  - { when: %s, mark: there }
+                """.formatted(main, condition), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mark: between, it has a node since", "pause: n4, it has a node since", "kill: n4,"
+    })
+    void so_is_a_machine_that_is_added_twice(String between, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3, spare_nodes: 1 } }
+                timeline: [{ at: 1s, add_node: n4 }, { at: 5s, %s }, { at: 9s, add_node: n4 }]
+                """.formatted(between), note);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, leaves 'before' nothing", "9s,"})
+    void so_is_a_warm_up_of_the_whole_run(String warmup, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                horizon: 10s
+                warmup: %s
+                """.formatted(warmup), note);
     }
 
     @ParameterizedTest

@@ -183,8 +183,14 @@ record Known(
         if (written instanceof Target.Named named) {
             return new Target.Named(node(named.node(), named.position()), named.position());
         } else if (written instanceof Target.OfRange role) {
-            return new Target.OfRange(
-                    role.role(), range(role.range(), role.position()), role.position());
+            RangeRef range = range(role.range(), role.position());
+            if (role.role() == Target.RangeRole.FOLLOWER && hasOneReplica(range)) {
+                context.note(
+                        role.position(),
+                        "nobody is " + role
+                                + ": the range has one replica; set 'replication: 3' on three nodes or more");
+            }
+            return new Target.OfRange(role.role(), range, role.position());
         } else if (written instanceof Target.Group group) {
             return group(group);
         } else if (written instanceof Target.Gateway gateway) {
@@ -200,6 +206,17 @@ record Known(
                             + " or drop_connections; see also pause_clients");
         }
         return written;
+    }
+
+    /** Of a table in an application's virtual cluster, whose replicas no pin places. */
+    private boolean hasOneReplica(RangeRef range) {
+        return range instanceof RangeRef.OfTable table
+                && !isSystem(table.virtualCluster())
+                && clusters.bound().stream()
+                        .filter(spec -> !clusters.areSeveral()
+                                || spec.name().equals(prefix(table.virtualCluster())))
+                        .anyMatch(spec ->
+                                spec.voters() == 1 && spec.storage().pins().isEmpty());
     }
 
     /** The same at one end of links, where clients may stand too. */

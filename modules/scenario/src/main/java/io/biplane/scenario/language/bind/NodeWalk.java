@@ -214,6 +214,17 @@ final class NodeWalk {
                 && !later.isEmpty()
                 && later.get(0).effect() == Effect.ENDS
                 && later.stream().noneMatch(other -> other.effect() == Effect.BOOTS);
+        if (event.step().verb() instanceof ProcessVerb.AddNode
+                && !untouched
+                && before.state() != State.DOWN
+                && before.state() != State.STOPPING
+                && !mayHaveEndedItself(event)) {
+            context.note(
+                    event.step().position(),
+                    "'add_node' does nothing to " + event.node() + ": it has a node since "
+                            + since(before) + "; add another spare machine");
+            return before.state();
+        }
         if (swapped) {
             report(
                     event,

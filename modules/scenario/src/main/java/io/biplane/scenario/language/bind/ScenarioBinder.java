@@ -17,6 +17,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClockSpec;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
@@ -148,18 +149,27 @@ public final class ScenarioBinder {
                         fields.position(ScenarioKeys.TITLE)),
                 identity.seed(),
                 identity.variant(),
-                new RunTimes(
-                        horizonNanos,
-                        fields.value(ScenarioKeys.GRACE),
-                        fields.optional(ScenarioKeys.WARMUP)
-                                .map(OptionalLong::of)
-                                .orElse(OptionalLong.empty())),
+                times(fields, horizonNanos),
                 clusters,
                 environment,
                 loads,
                 omission.timeline(),
                 judged,
                 omission.omitted(expectations, judged)));
+    }
+
+    private RunTimes times(Fields fields, long horizonNanos) {
+        Optional<Long> warmup = fields.optional(ScenarioKeys.WARMUP);
+        if (!fields.isBroken(ScenarioKeys.HORIZON) && warmup.orElse(0L) >= horizonNanos) {
+            context.note(
+                    fields.position(ScenarioKeys.WARMUP),
+                    "the warm-up lasts until the horizon " + DurationText.print(horizonNanos)
+                            + " or beyond, which leaves 'before' nothing; give a shorter one, or a later horizon");
+        }
+        return new RunTimes(
+                horizonNanos,
+                fields.value(ScenarioKeys.GRACE),
+                warmup.map(OptionalLong::of).orElse(OptionalLong.empty()));
     }
 
     private Optional<Fork> fork(Tree tree) {
@@ -173,6 +183,7 @@ public final class ScenarioBinder {
         for (ClusterSpec cluster : scenario.clusters()) {
             check.noteMisplaced(scenario, cluster);
             check.noteReplication(scenario, cluster);
+            check.noteTwoNodes(scenario, cluster);
             cluster.virtualClusters().forEach(one -> check.noteAutoUpgrade(one, cluster));
         }
         return scenario;

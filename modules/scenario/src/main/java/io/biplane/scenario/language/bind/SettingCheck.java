@@ -10,6 +10,7 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
@@ -219,6 +220,20 @@ final class SettingCheck {
                             "the table of load '" + load.name()
                                     + "' lies in system.tables, which has up to five replicas, not "
                                     + replication));
+        }
+    }
+
+    /** Notes that of two nodes neither can stand in for the other. */
+    void noteTwoNodes(Scenario scenario, ClusterSpec cluster) {
+        boolean isOneLost = scenario.timeline().stream()
+                .map(TimelineStep::verb)
+                .anyMatch(FaultBudget::takesItsNodes);
+        if (isOneLost
+                && cluster.founders().size() == 2
+                && cluster.storage().replicationFactor() > 1) {
+            context.note(
+                    cluster.position(),
+                    "with two nodes each range has one replica, as their number is odd, and is gone with its node; take three nodes, or write 'replication: 1'");
         }
     }
 

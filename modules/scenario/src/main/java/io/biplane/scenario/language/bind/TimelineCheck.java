@@ -12,6 +12,7 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
@@ -114,6 +115,12 @@ final class TimelineCheck {
                     condition + " never holds: the newest binary in this scenario is " + highest,
                     "add a step with 'upgrade_binary'");
         }
+        if (wanted.filter(lowest(condition, specs)::isAtLeast).isPresent()) {
+            note(
+                    condition.position(),
+                    condition + " holds when the run begins, so the step does not wait for that",
+                    "name the version that a step brings");
+        }
         boolean isNoneBehind = specs.stream()
                 .flatMap(spec -> Stream.concat(
                         Stream.of(spec.version()),
@@ -128,6 +135,17 @@ final class TimelineCheck {
         if (condition instanceof Condition.Node node && node.state() == Condition.NodeState.DEAD) {
             checkDead(node, specs, all);
         }
+    }
+
+    /** The oldest version that a condition may look at when the run begins. */
+    private static ClusterVersion lowest(Condition condition, List<ClusterSpec> specs) {
+        Stream<ClusterVersion> inside = specs.stream()
+                .filter(spec -> spec.virtualized() && condition instanceof Condition.Finalized)
+                .flatMap(spec -> spec.virtualClusters().stream())
+                .map(VirtualClusterSpec::version);
+        return Stream.concat(specs.stream().map(ClusterSpec::version), inside)
+                .min(ClusterVersion::compareTo)
+                .orElseThrow();
     }
 
     private void checkDead(Condition.Node dead, List<ClusterSpec> specs, List<TimelineStep> all) {
@@ -249,7 +267,7 @@ final class TimelineCheck {
 
     private void checkSides(TimelineStep step) {
         List<List<Target>> sides = step.verb().sides();
-        if (sides.size() < 2) {
+        if (sides.size() < 2 || step.verb() instanceof NetworkFault links && links.isOnAllLinks()) {
             return;
         }
         if (sides.size() == 2
@@ -259,7 +277,7 @@ final class TimelineCheck {
                     step.position(),
                     "'" + step.verb().name()
                             + "' does nothing: beside all nodes there are no others",
-                    "write a step for each node, or set 'network' for all links of the whole run");
+                    "for all links between nodes write 'slow_network: { from: all_nodes, loss: 100% }'");
         }
         Set<String> seen = new LinkedHashSet<>();
         for (List<Target> side : sides) {
@@ -282,10 +300,7 @@ final class TimelineCheck {
 
     /** Whether a side is that group alone, of all clusters. */
     private static boolean isAll(Target.GroupKind kind, List<Target> side) {
-        return side.size() == 1
-                && side.get(0) instanceof Target.Group group
-                && group.kind() == kind
-                && group.cluster().isEmpty();
+        return kind.isAllOf(side) && ((Target.Group) side.get(0)).cluster().isEmpty();
     }
 
     private void checkRefusal(TimelineStep step) {

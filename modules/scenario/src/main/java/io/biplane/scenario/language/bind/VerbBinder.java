@@ -196,7 +196,7 @@ final class VerbBinder {
                 VerbKeys.SLOW_NETWORK,
                 fields -> new NetworkFault.SlowNetwork(
                         ends(fields, VerbKeys.FROM),
-                        ends(fields, VerbKeys.OTHER_SIDE),
+                        otherSide(fields),
                         fields.value(VerbKeys.EXTRA),
                         fields.value(VerbKeys.LOSS),
                         burst(fields),
@@ -204,11 +204,11 @@ final class VerbBinder {
         add(
                 VerbKeys.HOLD_PACKETS,
                 fields -> new NetworkFault.HoldPackets(
-                        ends(fields, VerbKeys.FROM), ends(fields, VerbKeys.OTHER_SIDE)));
+                        ends(fields, VerbKeys.FROM), otherSide(fields)));
         add(
                 VerbKeys.DROP_CONNECTIONS,
                 fields -> new NetworkFault.DropConnections(
-                        ends(fields, VerbKeys.FROM), ends(fields, VerbKeys.OTHER_SIDE)));
+                        ends(fields, VerbKeys.FROM), otherSide(fields)));
         add(VerbKeys.HEAL, fields -> {
             Optional<String> step =
                     fields.optional(VerbKeys.STEP).filter(name -> !name.equals("all"));
@@ -344,6 +344,15 @@ final class VerbBinder {
 
     private List<Target> ends(Fields fields, SchemaKey<List<Target>> key) {
         return fields.value(key).stream().map(known::endOfLinks).toList();
+    }
+
+    /** The others of all nodes are, for each of them, the rest. */
+    private List<Target> otherSide(Fields fields) {
+        List<Target> to = ends(fields, VerbKeys.OTHER_SIDE);
+        boolean isOnAllLinks = Target.GroupKind.ALL_NODES.isAllOf(fields.value(VerbKeys.FROM))
+                && Target.GroupKind.OTHERS.isAllOf(to)
+                && ((Target.Group) to.get(0)).cluster().isEmpty();
+        return isOnAllLinks ? ends(fields, VerbKeys.FROM) : to;
     }
 
     private ActorName actor(Fields fields) {

@@ -184,8 +184,11 @@ public final class VerbKeys {
                     + "two the same. Takes four nodes or more.",
             RING);
 
-    public static final SchemaKey<List<Target>> OTHER_SIDE =
-            defaulted("to", NODES_SHAPE, "others", "Nodes on the other side.");
+    public static final SchemaKey<List<Target>> OTHER_SIDE = defaulted(
+            "to",
+            NODES_SHAPE,
+            "others",
+            "Nodes on the other side. The others of all_nodes are, for each, the rest: all links between nodes.");
     public static final VerbShape HOLD_PACKETS = VerbShape.of(
             NetworkFault.HoldPackets.FACTS,
             "Holds packets back, both ways, and lets them go at once when it ends.",

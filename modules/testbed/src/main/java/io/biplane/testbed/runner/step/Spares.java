@@ -18,21 +18,33 @@ import java.util.stream.IntStream;
 public final class Spares {
     private Spares() {}
 
-    /** The sides, where each spare stands with its zone or region, else among {@code others}. */
+    /**
+     * The sides, where each spare stands with its zone or region, else among {@code others}; on
+     * both of a fault of all links.
+     */
     public static List<List<String>> addTo(
             List<List<String>> sides, Verb verb, SimClusters clusters) {
-        if (!(verb instanceof NetworkFault) || verb instanceof NetworkFault.PartitionRing) {
+        if (!(verb instanceof NetworkFault links) || verb instanceof NetworkFault.PartitionRing) {
             return sides;
         }
         List<List<String>> all = new ArrayList<>();
         sides.forEach(side -> all.add(new ArrayList<>(side)));
         List<SimNode> taken = clusters.nodes();
         for (SimNode spare : clusters.machines()) {
-            if (!taken.contains(spare)
-                    && all.stream().noneMatch(side -> side.contains(spare.name()))) {
+            if (taken.contains(spare)
+                    || all.stream().anyMatch(side -> side.contains(spare.name()))) {
+                continue;
+            }
+            if (links.isOnAllLinks()) {
+                sidesWith(verb, target -> isOf(Target.GroupKind.ALL_NODES, spare, target, clusters))
+                        .forEach(side -> all.get(side).add(spare.name()));
+            } else {
                 IntStream.concat(
                                 sidesWith(verb, target -> isPlaceOf(spare, target)),
-                                sidesWith(verb, target -> isOthersOf(spare, target, clusters)))
+                                sidesWith(
+                                        verb,
+                                        target -> isOf(
+                                                Target.GroupKind.OTHERS, spare, target, clusters)))
                         .findFirst()
                         .ifPresent(side -> all.get(side).add(spare.name()));
             }
@@ -55,9 +67,10 @@ public final class Spares {
                                         : machine.config().zone());
     }
 
-    private static boolean isOthersOf(SimNode spare, Target target, SimClusters clusters) {
+    private static boolean isOf(
+            Target.GroupKind kind, SimNode spare, Target target, SimClusters clusters) {
         return target instanceof Target.Group group
-                && group.kind() == Target.GroupKind.OTHERS
+                && group.kind() == kind
                 && (group.cluster().isEmpty()
                         || clusters.named(group.cluster()) == clusters.of(spare.name()));
     }

@@ -188,6 +188,18 @@ public final class StepEffects {
         List<List<String>> names = withoutClients(sides);
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
+        if (verb instanceof NetworkFault links && links.isOnAllLinks()) {
+            List<String> running = names.get(0).stream()
+                    .filter(name -> runs.test(clusters.node(name)))
+                    .toList();
+            when(
+                            areStrangers(running.stream().map(List::of).toList()),
+                            "no two nodes of a cluster run")
+                    .ifPresent(reasons::add);
+            return reasons.stream()
+                    .map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why))
+                    .toList();
+        }
         if (names.size() > 1 && names.stream().allMatch(List::isEmpty)) {
             reasons.add("no side has a node, and clients talk to nodes alone");
         } else if (names.stream().filter(side -> !side.isEmpty()).count() == 1) {
