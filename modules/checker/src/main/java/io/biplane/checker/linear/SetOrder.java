@@ -3,14 +3,13 @@ package io.biplane.checker.linear;
 import io.biplane.checker.history.Operation;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Signs that a set is wrong: an element stands twice in a read; one is seen that nobody can have
@@ -21,15 +20,30 @@ import java.util.Set;
 final class SetOrder {
     /** What is known of one element; mutable while it is collected. */
     private static final class Element {
+        private final Object name;
+        private final int number;
         private long askedFor = Operation.Span.NEVER;
         private Optional<Operation> surely = Optional.empty();
         private boolean isRemoved;
+
+        Element(Object name, int number) {
+            this.name = name;
+            this.number = number;
+        }
     }
 
-    /** A read and the elements it gave, each once. */
-    private record Read(Operation operation, Set<Object> elements) {}
+    /**
+     * A read and the numbers of the elements it gave, in its order. Reads of a set that grows show
+     * millions together, so each has an array, and a set of them only while it is looked at.
+     */
+    private record Read(Operation operation, int[] elements) {
+        int size() {
+            return elements.length;
+        }
+    }
 
     private final Map<Object, Element> elements = new LinkedHashMap<>();
+    private final List<Element> byNumber = new ArrayList<>();
     private final List<Read> reads = new ArrayList<>();
     private boolean onlyGrows = true;
 
@@ -44,7 +58,7 @@ final class SetOrder {
                 }
                 case "read", Operation.FINAL_READ -> {
                     if (operation.isOk() && operation.output() instanceof Collection<?> seen) {
-                        reads.add(new Read(operation, new LinkedHashSet<>(seen)));
+                        reads.add(new Read(operation, numbers(seen)));
                     }
                 }
                 default -> {}
@@ -63,7 +77,17 @@ final class SetOrder {
     }
 
     private Element element(Object name) {
-        return elements.computeIfAbsent(name, key -> new Element());
+        Element element = elements.get(name);
+        if (element == null) {
+            element = new Element(name, byNumber.size());
+            elements.put(name, element);
+            byNumber.add(element);
+        }
+        return element;
+    }
+
+    private int[] numbers(Collection<?> names) {
+        return names.stream().mapToInt(name -> element(name).number).toArray();
     }
 
     static Optional<QuickRefutations.Sign> conflict(List<Operation> operations) {
@@ -71,11 +95,31 @@ final class SetOrder {
         return order.twice().or(() -> order.single(operations)).or(order::pair);
     }
 
+    /** The elements of one read at a time; changing over costs no more than the read shows. */
+    private final class Shown {
+        /** By element, the last read that had it. */
+        private final Read[] by = new Read[byNumber.size()];
+
+        /** Makes a read the one; says whether it has each element once. */
+        boolean show(Read read) {
+            boolean isOnce = true;
+            for (int element : read.elements) {
+                isOnce &= by[element] != read;
+                by[element] = read;
+            }
+            return isOnce;
+        }
+
+        boolean has(Read read, int element) {
+            return by[element] == read;
+        }
+    }
+
     /** A read that shows an element more than once. */
     private Optional<QuickRefutations.Sign> twice() {
+        Shown shown = new Shown();
         return reads.stream()
-                .filter(read ->
-                        read.elements.size() < ((Collection<?>) read.operation.output()).size())
+                .filter(read -> !shown.show(read))
                 .findFirst()
                 .map(read -> new QuickRefutations.Sign(
                         List.of(read.operation), "a set has each element once, not twice"));
@@ -83,21 +127,23 @@ final class SetOrder {
 
     /** One element by itself. */
     private Optional<QuickRefutations.Sign> single(List<Operation> operations) {
-        List<Object> staying = elements.keySet().stream()
-                .filter(name -> !element(name).isRemoved && element(name).surely.isPresent())
+        List<Element> staying = byNumber.stream()
+                .filter(element -> !element.isRemoved && element.surely.isPresent())
                 .sorted(Comparator.comparingLong(
-                        name -> element(name).surely.orElseThrow().span().returnIndex()))
+                        element -> element.surely.orElseThrow().span().returnIndex()))
                 .toList();
+        Shown shown = new Shown();
         for (Read read : reads) {
-            for (Object name : read.elements) {
-                if (isUnexplained(name, read.operation)) {
-                    return Optional.of(unexplained(name, read.operation));
+            for (int number : read.elements) {
+                if (isUnexplained(byNumber.get(number), read.operation)) {
+                    return Optional.of(unexplained(byNumber.get(number), read.operation));
                 }
             }
+            shown.show(read);
             // No more of them are looked at than the read shows.
-            Optional<Object> lost = staying.stream()
-                    .takeWhile(name -> isSurelyThere(name, read.operation))
-                    .filter(name -> !read.elements.contains(name))
+            Optional<Element> lost = staying.stream()
+                    .takeWhile(element -> isSurelyThere(element, read.operation))
+                    .filter(element -> !shown.has(read, element.number))
                     .findFirst();
             if (lost.isPresent()) {
                 return Optional.of(lost(lost.get(), read.operation));
@@ -105,38 +151,37 @@ final class SetOrder {
         }
         for (Operation operation : operations) {
             if (operation.isOk() && operation.f().equals("contains")) {
-                Object name = operation.input();
+                Element element = element(operation.input());
                 boolean isSeen = operation.output().equals(true);
-                if (isSeen && isUnexplained(name, operation)) {
-                    return Optional.of(unexplained(name, operation));
+                if (isSeen && isUnexplained(element, operation)) {
+                    return Optional.of(unexplained(element, operation));
                 }
-                if (!isSeen && isSurelyThere(name, operation)) {
-                    return Optional.of(lost(name, operation));
+                if (!isSeen && isSurelyThere(element, operation)) {
+                    return Optional.of(lost(element, operation));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private boolean isUnexplained(Object name, Operation seer) {
-        return element(name).askedFor > seer.span().returnIndex();
+    private static boolean isUnexplained(Element element, Operation seer) {
+        return element.askedFor > seer.span().returnIndex();
     }
 
-    private boolean isSurelyThere(Object name, Operation seer) {
-        Element element = element(name);
+    private static boolean isSurelyThere(Element element, Operation seer) {
         return !element.isRemoved
                 && element.surely.filter(add -> add.isBefore(seer)).isPresent();
     }
 
-    private static QuickRefutations.Sign unexplained(Object name, Operation seer) {
+    private static QuickRefutations.Sign unexplained(Element element, Operation seer) {
         return new QuickRefutations.Sign(
-                List.of(seer), "nobody had asked to add " + name + " by then");
+                List.of(seer), "nobody had asked to add " + element.name + " by then");
     }
 
-    private QuickRefutations.Sign lost(Object name, Operation seer) {
+    private static QuickRefutations.Sign lost(Element element, Operation seer) {
         return new QuickRefutations.Sign(
-                List.of(seer, element(name).surely.orElseThrow()),
-                name + " had been added before, and nobody asked to remove it");
+                List.of(seer, element.surely.orElseThrow()),
+                element.name + " had been added before, and nobody asked to remove it");
     }
 
     /** Two reads of a set that only grows. */
@@ -145,15 +190,17 @@ final class SetOrder {
             return Optional.empty();
         }
         List<Read> bySize = new ArrayList<>(reads);
-        bySize.sort(Comparator.comparingInt(read -> -read.elements.size()));
+        bySize.sort(Comparator.comparingInt(read -> -read.size()));
         Optional<Read> firstToReturn = Optional.empty();
+        Shown shown = new Shown();
         for (int i = 1; i < bySize.size(); i++) {
             Read larger = bySize.get(i - 1);
             Read read = bySize.get(i);
-            if (!larger.elements.containsAll(read.elements)) {
+            shown.show(larger);
+            if (!Arrays.stream(read.elements).allMatch(element -> shown.has(larger, element))) {
                 return Optional.of(pair(larger, read, "neither read has all that the other has"));
             }
-            if (larger.elements.size() > read.elements.size()) {
+            if (larger.size() > read.size()) {
                 firstToReturn = Optional.of(firstToReturn(firstToReturn, bySize, i));
             }
             Optional<Read> earlier =
@@ -168,8 +215,8 @@ final class SetOrder {
     /** Of all reads before a place, which are those of the larger sizes. */
     private static Read firstToReturn(Optional<Read> known, List<Read> bySize, int place) {
         Read best = known.orElse(bySize.get(place - 1));
-        int size = bySize.get(place - 1).elements.size();
-        for (int i = place - 1; i >= 0 && bySize.get(i).elements.size() == size; i--) {
+        int size = bySize.get(place - 1).size();
+        for (int i = place - 1; i >= 0 && bySize.get(i).size() == size; i--) {
             Read read = bySize.get(i);
             boolean isEarlier =
                     read.operation.span().returnIndex() < best.operation.span().returnIndex();

@@ -87,7 +87,7 @@ public final class SetModel implements Model<SetState> {
         Set<Object> seen = new LinkedHashSet<>();
         for (Operation operation : operations) {
             if (operation.isOk() && operation.isRead()) {
-                seen.addAll(elements(operation));
+                seen.addAll(shown(operation));
             } else if (operation.isOk() && operation.output() instanceof Boolean) {
                 seen.add(operation.input());
             }
@@ -144,8 +144,8 @@ public final class SetModel implements Model<SetState> {
     }
 
     private Transition<SetState> reads(Operation operation) throws ModelMismatchException {
-        List<Object> elements = elements(operation);
-        if (elements.size() < ((Collection<?>) operation.output()).size()) {
+        List<Object> elements = List.copyOf(shown(operation));
+        if (new LinkedHashSet<>(elements).size() < elements.size()) {
             return Transition.readOnly(state -> false);
         }
         long sum = SetState.sumOf(elements);
@@ -159,10 +159,10 @@ public final class SetModel implements Model<SetState> {
         throw new ModelMismatchException(name(), operation, "true or false");
     }
 
-    /** What a read gave, each element once. */
-    private List<Object> elements(Operation operation) throws ModelMismatchException {
+    /** What a read gave. */
+    private Collection<?> shown(Operation operation) throws ModelMismatchException {
         if (operation.output() instanceof Collection<?> seen) {
-            return List.copyOf(new LinkedHashSet<>(seen));
+            return seen;
         }
         throw new ModelMismatchException(name(), operation, "a list of elements");
     }
