@@ -13,6 +13,7 @@ import io.biplane.scenario.timeline.VerbFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,11 @@ record StepTies(List<Tree> steps) {
                 .filter(other -> id.isPresent() && StepIds.written(other).equals(id))
                 .flatMap(other -> Stream.concat(Stream.of(other), awaited(other).stream()))
                 .toList();
+    }
+
+    /** By way of other steps, too. */
+    boolean waitsFor(Tree step, Predicate<Tree> isMeant) {
+        return awaited(step).stream().anyMatch(isMeant);
     }
 
     /** The faults without a {@code for} that a step may be there to end. */

@@ -165,7 +165,7 @@ final class SwarmDraw {
      * among them, so that a quarter of all seeds have its end, however long it is.
      */
     private double goneShare(Tree step, List<Tree> all) {
-        if (!waitsFor(step, all::contains)) {
+        if (!ties.waitsFor(step, all::contains)) {
             return 0.5;
         }
         long links = all.stream()
@@ -175,72 +175,6 @@ final class SwarmDraw {
                 .max()
                 .orElseThrow();
         return 1 - StrictMath.pow(0.5, 1.0 / links);
-    }
-
-    /**
-     * A seed has less than the file, and nothing worse. So a fault that stays keeps what ends it,
-     * and a restart goes with what took its node down, or it would end a process that runs.
-     */
-    private void pairRemedies(List<String> gone) {
-        int count;
-        do {
-            count = gone.size();
-            for (Tree remedy : ties.steps()) {
-                endedBy(remedy).stream()
-                        .filter(fault -> isPresent(fault, gone))
-                        .toList()
-                        .forEach(fault -> keep(remedy, fault, gone));
-                // What waits for a restart would go with it.
-                if (isAlone(remedy, gone)) {
-                    waitingFor(remedy, gone)
-                            .findFirst()
-                            .ifPresent(next -> keep(endedBy(remedy).get(0), next, gone));
-                }
-            }
-        } while (gone.size() < count);
-        for (Tree restart : ties.steps()) {
-            if (isAlone(restart, gone)
-                    && waitingFor(restart, gone).findAny().isEmpty()
-                    && endedBy(restart).stream().allMatch(fault -> mayFollow(restart, fault))) {
-                gone.add(id(restart));
-            }
-        }
-    }
-
-    /** What the file itself leaves out is not the swarm's to pair. */
-    private List<Tree> endedBy(Tree remedy) {
-        return ties.endedBy(remedy).stream()
-                .filter(fault -> variants.stream().anyMatch(variant -> isLeftIn(fault, variant)))
-                .toList();
-    }
-
-    /** Whether it is a restart that is left without what took its node down. */
-    private boolean isAlone(Tree step, List<String> gone) {
-        List<Tree> down = StepTies.isRestart(step) ? endedBy(step) : List.of();
-        return !down.isEmpty()
-                && isPresent(step, gone)
-                && down.stream().noneMatch(fault -> isPresent(fault, gone));
-    }
-
-    private Stream<Tree> waitingFor(Tree step, List<String> gone) {
-        return ties.steps().stream()
-                .filter(other -> isPresent(other, gone) && waitsFor(other, step::equals));
-    }
-
-    /** Takes a step back in, with what it waits for, because another one needs it. */
-    private void keep(Tree step, Tree cause, List<String> gone) {
-        Stream.concat(Stream.of(step), ties.awaited(step).stream())
-                .filter(needed -> mayFollow(needed, cause))
-                .forEach(needed -> gone.remove(id(needed)));
-    }
-
-    private boolean isPresent(Tree step, List<String> gone) {
-        return !gone.contains(id(step)) && !waitsFor(step, other -> gone.contains(id(other)));
-    }
-
-    /** What all seeds share cannot go by what each draws for itself. */
-    private boolean mayFollow(Tree step, Tree cause) {
-        return isBehindFork(step) || !isBehindFork(cause);
     }
 
     /** What waits for another step may never come; a run without any fault would tell nothing. */
@@ -265,12 +199,12 @@ final class SwarmDraw {
     }
 
     private List<String> notWaiting(List<Tree> steps, Predicate<Tree> mayGo) {
-        return ids(steps.stream().filter(step -> !waitsFor(step, mayGo)).toList());
+        return ids(steps.stream().filter(step -> !ties.waitsFor(step, mayGo)).toList());
     }
 
-    /** By way of other steps, too. */
-    private boolean waitsFor(Tree step, Predicate<Tree> isMeant) {
-        return ties.awaited(step).stream().anyMatch(isMeant);
+    /** In some variant; what the file itself leaves out is not the swarm's to pair. */
+    private boolean isCarriedOut(Tree step) {
+        return variants.stream().anyMatch(variant -> isLeftIn(step, variant));
     }
 
     /** Whether the keys {@code faults} and {@code omit} let a step be carried out. */
@@ -322,16 +256,21 @@ final class SwarmDraw {
     private void omissions() {
         List<Tree> all = omissible();
         List<String> gone = gone(all, shared());
-        List<Tree> own = all.stream()
+        // What all seeds share is what the seed of the mark has without a mark.
+        new RemedyPairing(ties, this::isCarriedOut, step -> false).pair(gone);
+        RemedyPairing pairing = new RemedyPairing(ties, this::isCarriedOut, this::isBehindFork);
+        List<Tree> drawn = ties.steps().stream()
                 .filter(this::isBehindFork)
                 .filter(step -> !isAwaitedBeforeFork(step))
+                .filter(step -> !pairing.lacksSharedRemedy(step, gone))
                 .toList();
+        List<Tree> own = all.stream().filter(drawn::contains).toList();
         // The seed of the mark needs a fault behind it as all others do.
         if (!seeds.equals(shared()) || gone.containsAll(ids(own))) {
-            gone.removeAll(ids(own));
+            gone.removeAll(ids(drawn));
             gone.addAll(gone(own, seeds));
+            pairing.pair(gone);
         }
-        pairRemedies(gone);
         List<Tree> omitted = new ArrayList<>(items(file, ScenarioKeys.OMIT.name()));
         gone.forEach(id -> omitted.add(scalar(id)));
         if (!gone.isEmpty()) {

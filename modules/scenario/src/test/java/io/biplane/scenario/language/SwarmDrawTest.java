@@ -3,12 +3,14 @@ package io.biplane.scenario.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -196,6 +198,56 @@ final class SwarmDrawTest {
                     .anyMatch(steps -> steps.contains(step))
                     .anyMatch(steps -> !steps.contains(step));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "heal: {} }\n  - { at: 7s, id: fault, isolate: n2 }",
+                "resume: n2 }\n  - { at: 7s, id: fault, pause: n2 }",
+                "resume: n2 }\n  - { after: m, wait: 2s, id: fault, pause: n2 }"
+            })
+    void a_remedy_across_the_mark_is_that_of_the_marks_seed_and_no_fault_lacks_it(String steps)
+            throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { at: 1s, id: early, slow_cpu: { node: n3, factor: 2 }, for: 3s }
+                  - { at: 5s, id: m, mark: m }
+                  - { at: 6s, id: other, kill: n3, for: 200ms }
+                  - { every: 2s, between: [2s, 10s], id: mend, %s
+                """.formatted(steps);
+        ScenarioFile plain =
+                ScenarioFile.parse("test.yaml", text, Overrides.NONE).swarming();
+        Set<String> futures = new TreeSet<>();
+        for (long ofMark = 1; ofMark <= 12; ofMark++) {
+            String from = "from: { mark: m, seed: " + ofMark + " }\n";
+            ScenarioFile file =
+                    ScenarioFile.parse("test.yaml", text + from, Overrides.NONE).swarming();
+            List<String> past = before(5, plain.scenarios(ofMark).get(0));
+            for (long seed = 1; seed <= 6; seed++) {
+                Scenario run = file.scenarios(seed).get(0);
+                assertThat(before(5, run)).as("seed %d %s", seed, from).isEqualTo(past);
+                assertThat(groups(run))
+                        .as("seed %d %s", seed, from)
+                        .matches(has -> has.contains("mend") || !has.contains("fault"))
+                        .containsAnyOf("fault", "other");
+                futures.add(groups(run));
+            }
+        }
+
+        assertThat(futures)
+                .anyMatch(has -> has.contains("fault"))
+                .anyMatch(has -> !has.contains("mend"));
+    }
+
+    private static List<String> before(long seconds, Scenario scenario) {
+        return scenario.timeline().stream()
+                .filter(step -> step.trigger() instanceof StepTrigger.At at
+                        && at.atNanos() < seconds * 1_000_000_000L)
+                .map(TimelineStep::id)
+                .toList();
     }
 
     @Test

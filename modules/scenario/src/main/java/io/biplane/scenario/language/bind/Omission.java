@@ -90,6 +90,7 @@ final class Omission {
             TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
         List<TimelineStep> ended = timeline.stream()
                 .filter(other -> Remedies.mayEnd(step, other, kept))
+                .filter(other -> !isResumeBefore(step, other, timeline))
                 .toList();
         if (!ended.isEmpty() && ended.stream().noneMatch(kept::contains)) {
             return true;
@@ -98,6 +99,29 @@ final class Omission {
         return timeline.stream()
                 .filter(other -> needed.contains(other.id()) || needed.contains(other.group()))
                 .anyMatch(other -> !kept.contains(other));
+    }
+
+    /** Whether it stands written that a pause, by what it waits for, comes too late for it. */
+    private static boolean isResumeBefore(
+            TimelineStep step, TimelineStep pause, List<TimelineStep> timeline) {
+        if (!(step.verb() instanceof Remedy.Resume)
+                || !(step.trigger() instanceof StepTrigger.At resumed)) {
+            return false;
+        }
+        long waitedNanos = 0;
+        TimelineStep link = pause;
+        // Steps that wait for each other, or for none, are reported elsewhere.
+        for (int i = 0;
+                i < timeline.size() && link.trigger() instanceof StepTrigger.After after;
+                i++) {
+            waitedNanos += after.delayNanos();
+            link = timeline.stream()
+                    .filter(other -> other.isCalled(after.stepId()))
+                    .findFirst()
+                    .orElse(link);
+        }
+        return resumed.atNanos()
+                < waitedNanos + (link.trigger() instanceof StepTrigger.At at ? at.atNanos() : 0);
     }
 
     List<TimelineStep> timeline() {
