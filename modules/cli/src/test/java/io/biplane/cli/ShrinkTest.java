@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
@@ -81,6 +82,45 @@ class ShrinkTest {
                 horizon: 34s
                 expect: { overall: { kv.unavailable: < 7.5s } }
                 """)).contains("id: outage").doesNotContain("id: harmless");
+    }
+
+    /** Without the last step the bound would be about what the harmless fault leaves behind. */
+    @Test
+    @Tag("slow")
+    void a_bound_after_all_steps_keeps_its_window() throws Exception {
+        assertThat(shrunk("""
+                scenario: the second fault is felt behind the last step
+                clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+                load: { kv: { workload: kv, clients: 3, rate: 20/s, keys: 10, timeout: 2s } }
+                timeline:
+                  - { at: 1s, id: harmless, isolate: n1, for: 1s }
+                  - { after: harmless, wait: 5s, id: last, sql: { virtual_cluster: main, statement: SELECT 1 } }
+                  - { at: 3500ms, id: cause, partition: { between: [n1, n2, n3] }, for: 3400ms }
+                horizon: 10s
+                expect: { after: { kv.max: < 50ms } }
+                """)).contains("id: cause", "id: last").doesNotContain("id: harmless");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"1s, ends unknown", "20s, is given up: the run is over"})
+    void a_time_out_behind_the_horizon_is_not_told_as_the_end_of_the_run(
+            String timeout, String told) throws Exception {
+        Path given = Files.writeString(folder.resolve("end.yaml"), """
+                scenario: nobody is answered at the end
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 2/s, timeout: %s } }
+                timeline: [{ at: 1200ms, pause: n1 }]
+                horizon: 1900ms
+                grace: 2s
+                expect: { overall: { kv.errors: 0 } }
+                """.formatted(timeout));
+        Session session = new Session();
+
+        int code = session.run("shrink", given.toString(), "--out", folder + "/small.yaml");
+
+        assertThat(code).as(session.out() + session.err()).isZero();
+        assertThat(session.out()).contains(told);
     }
 
     /** One operation that hangs at the node which still stands would break the bound as before. */

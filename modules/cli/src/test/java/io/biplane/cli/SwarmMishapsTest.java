@@ -561,6 +561,40 @@ class SwarmMishapsTest {
         assertThat(corpus).as("its own has held").hasContent("1\tx --nodes 5\t" + file + "\t3");
     }
 
+    @Test
+    void a_gate_is_green_only_when_each_known_failure_of_a_seed_has_run() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        file("store/swarm-corpus.tsv", "1\tx\t" + file + "\t3\n1\tx\t" + file + "\t4\n");
+        String[] gate = {file, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"};
+
+        assertThat(told(3, gate)).contains("corpus: broken before, and not run so now: seed 1 of");
+        told(0, gate);
+    }
+
+    @Test
+    void draws_that_a_file_no_longer_allows_are_told_and_fail_no_gate() throws IOException {
+        String file = file("changed.yaml", TINY.replace("for: 50ms }]", "for: 10ms..1300ms }]"));
+        String line = "2\tx\t" + file + "\t5";
+        Path corpus = Path.of(file("store/swarm-corpus.tsv", line));
+
+        assertThat(told(0, file, "--seeds=2", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("not possible in the file as it is now: seed 2 of");
+        assertThat(corpus).hasContent(line);
+    }
+
+    @Test
+    void a_gate_says_that_no_fault_is_repeated_behind_the_mark() throws IOException {
+        String file = file(
+                "seldom.yaml",
+                TINY.replace(
+                        "{ at: 300ms,",
+                        "{ at: 500ms, mark: m }, { every: 1s, between: [100ms, 800ms],"));
+
+        assertThat(told(3, file, "--seeds=1", "--from=m", "--gate", "--repeat=0"))
+                .contains("faults: with seed 1 of the mark no fault is repeated behind it")
+                .doesNotContain("none to try");
+    }
+
     /** Time passes fast while that file runs, and not at all otherwise. */
     private Session slowWith(String name) {
         AtomicLong step = new AtomicLong();

@@ -6,6 +6,7 @@ import io.biplane.cli.shrink.Judge.Judged;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
@@ -17,7 +18,9 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.ShellWord;
@@ -268,6 +271,21 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         .flatMap(variant -> variant.checks().stream())
                         .filter(failure::includes)
                         .toList());
+    }
+
+    /**
+     * The id of the step with whose end a bound {@code after} all steps begins: without it that
+     * would measure what an earlier fault leaves behind.
+     */
+    Optional<String> lastStepOfBound() {
+        Scope.Window afterAll = new Scope.After(Optional.empty());
+        return judged.fired().stream()
+                .filter(window ->
+                        bounds().anyMatch(bound -> bound.scope().window().equals(afterAll)))
+                .filter(window ->
+                        !(scenario.steps(window.step()).get(0).verb() instanceof MarkVerb))
+                .max(Comparator.comparingLong(window -> window.endNanos(scenario.horizonNanos())))
+                .map(FaultWindow::step);
     }
 
     /** Whether a bound is broken, which is one on these clusters with these settings. */

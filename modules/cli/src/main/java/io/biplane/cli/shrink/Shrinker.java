@@ -72,6 +72,7 @@ final class Shrinker {
     Tree shrink() {
         premises = baseline.premises();
         fixed.addAll(premises.steps());
+        baseline.lastStepOfBound().ifPresent(fixed::add);
         Tree plain = baseline.plain(judge);
         pairings = baseline.pairings().among(Cuts.ids(plain));
         begin(plain);

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -216,7 +217,12 @@ record Corpus(Path path) {
         Map<String, Integer> numbers = orders.numbers();
         Map<Integer, List<Long>> first = new TreeMap<>();
         for (Entry broken : entries) {
-            first.put(numbers.get(broken.name()), broken.drawsOf());
+            int number = numbers.get(broken.name());
+            first.put(number, broken.drawsOf());
+            if (!broken.drawsOf().isEmpty() && !orders.isPossible(number, broken.drawsOf())) {
+                tell.accept("broken before, and not possible in the file as it is now: "
+                        + broken.words() + ". It runs with its own; remove its line from " + path);
+            }
         }
         warningOfBuilds(entries, buildId).ifPresent(tell);
         return first;
@@ -274,6 +280,37 @@ record Corpus(Path path) {
             tell.accept("broken before with other flags, and not run so now: " + some(passedOver));
         }
         return chosen.values();
+    }
+
+    /**
+     * What a gate has missed: failures of its files and flags whose seeds have run with other
+     * draws, as when a seed has two, or one was found while a swarm waited to be resumed.
+     *
+     * @param explores whether seeds may have the draws of others
+     */
+    Optional<String> missedBy(
+            List<SwarmRun> runs, Orders orders, List<String> changes, boolean explores) {
+        ToIntFunction<SwarmRun> numberOf = orders.numbering();
+        List<String> waiting = readIfWhole().stream()
+                .filter(entry -> explores && entry.flags().equals(flags(changes)))
+                .filter(entry -> runs.stream()
+                        .filter(run -> run.seed() == entry.seed() && entry.isOfFile(run.file()))
+                        .anyMatch(run -> !entry.isOf(run)
+                                && orders.isPossible(numberOf.applyAsInt(run), entry.drawsOf())))
+                .map(Entry::words)
+                .toList();
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of("corpus: broken before, and not run so now: " + some(waiting)
+                        + "; run the gate again, or remove the line from " + path);
+    }
+
+    private List<Entry> readIfWhole() {
+        try {
+            return read();
+        } catch (CommandFailure | IOException toldWhenItIsUpdated) {
+            return List.of();
+        }
     }
 
     /** A word on those of some entries that were broken with another build than this one. */

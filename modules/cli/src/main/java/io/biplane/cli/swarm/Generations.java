@@ -1,7 +1,6 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.clustered.lease.Leases;
-import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.runner.swarm.Exploration;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -94,13 +93,6 @@ final class Generations {
     }
 
     private List<Long> ifPossible(int number, List<Long> draws) {
-        try {
-            orders.file(number).swarming(draws).scenarios(orders.seed(number));
-            return draws;
-        } catch (InvalidScenario together) {
-            // What each of two runs had need not be possible at once, or in a file that has
-            // changed.
-            return List.of();
-        }
+        return orders.isPossible(number, draws) ? draws : List.of();
     }
 }

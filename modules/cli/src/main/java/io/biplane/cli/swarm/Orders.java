@@ -118,6 +118,16 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         return seed + " " + file;
     }
 
+    /** What each of two runs had need not be possible at once, or in a file that has changed. */
+    boolean isPossible(int number, List<Long> drawsOf) {
+        try {
+            file(number).swarming(drawsOf).scenarios(seed(number));
+            return true;
+        } catch (InvalidScenario together) {
+            return false;
+        }
+    }
+
     /** Whether a run has come to its end, and no budget has cut off its later variants. */
     boolean isWhole(SwarmRun run) {
         if (run.verdict() != SwarmRun.Verdict.BROKEN) {

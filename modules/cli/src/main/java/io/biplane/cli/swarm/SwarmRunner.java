@@ -117,6 +117,10 @@ final class SwarmRunner {
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
             List<String> missed = missed(swarm, floors, flags.isGate() ? isLate : isCut, watch);
+            if (flags.isGate()) {
+                corpus.missedBy(runs, plan.orders(), changes.ofFiles(), flags.explores())
+                        .ifPresent(missed::add);
+            }
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId(), changes.ofFiles(), environment::tell);

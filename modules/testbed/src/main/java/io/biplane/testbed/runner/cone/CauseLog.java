@@ -8,6 +8,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.OperationPath;
+import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.api.RunObserver;
 
@@ -56,7 +57,7 @@ public final class CauseLog implements RunObserver, CauseListener {
     private Optional<UnaryOperator<String>> naming = Optional.empty();
     private Optional<Run> run = Optional.empty();
 
-    private record Run(Simulation simulation, long horizonNanos) {}
+    private record Run(Simulation simulation, Scenario scenario) {}
 
     /**
      * A change of state.
@@ -96,7 +97,7 @@ public final class CauseLog implements RunObserver, CauseListener {
                 kinds.add(events.stateChange());
             }
         });
-        run = Optional.of(new Run(simulation, scenario.horizonNanos()));
+        run = Optional.of(new Run(simulation, scenario));
         simulation.trace().onEvent(new CauseNumbers(simulation.causes(), listener));
     }
 
@@ -164,12 +165,20 @@ public final class CauseLog implements RunObserver, CauseListener {
 
     /** The scenario's horizon, since zero. */
     long horizonNanos() {
-        return run.orElseThrow().horizonNanos();
+        return run.orElseThrow().scenario().horizonNanos();
     }
 
     /** Whether an instant, since zero, lies behind the scenario's horizon. */
     boolean isBehindHorizon(long atNanos) {
-        return run.filter(made -> atNanos > made.horizonNanos()).isPresent();
+        return run.filter(made -> atNanos > made.scenario().horizonNanos()).isPresent();
+    }
+
+    /** Whether an operation without an answer had less time than its load gives it. */
+    boolean isCutOff(RawSample operation) {
+        return isBehindHorizon(operation.doneAtNanos())
+                && run.orElseThrow().scenario().loads().stream()
+                        .filter(load -> load.name().equals(operation.load()))
+                        .allMatch(load -> operation.responseNanos() < load.timeoutNanos());
     }
 
     /** Path of the actor that ran last: when the run has crashed, the one that it did in. */

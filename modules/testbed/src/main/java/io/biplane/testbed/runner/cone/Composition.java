@@ -225,7 +225,7 @@ final class Composition {
                 if (!operation.wasSent()) {
                     yield " is given up, never sent";
                 }
-                yield log.isBehindHorizon(operation.untilNanos())
+                yield log.isCutOff(operation.operation().sample())
                         ? " is given up: the run is over"
                         : " ends unknown";
             }

@@ -92,10 +92,12 @@ public final class Cuts {
     public static Tree keeping(Tree file, List<Tree> kept) {
         Map<String, Tree> gone = new TreeMap<>();
         for (Tree step : steps(file)) {
-            if (!kept.contains(step)) {
-                text(step, StepKeys.ID.name()).ifPresent(id -> gone.put(id, step));
-            }
+            // Who waits for a repeated step waits for its last firing.
+            text(step, StepKeys.ID.name()).stream()
+                    .flatMap(id -> Stream.of(id, StepIds.group(id)))
+                    .forEach(id -> gone.put(id, step));
         }
+        gone.values().removeIf(kept::contains);
         return withSteps(file, kept.stream().map(step -> relinked(step, gone)).toList());
     }
 

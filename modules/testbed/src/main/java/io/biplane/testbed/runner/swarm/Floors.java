@@ -48,8 +48,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 }
             });
             if (counts.isEmpty() && faults > 0) {
-                missed.add("faults: there is none to try, in the files or of those that --faults"
-                        + " leaves; add one, or give --floor faults=0" + ofMark(swarm));
+                missed.add(noFault(swarm));
             }
             for (Swarm.File file : swarm.files()) {
                 missed.addAll(missed(swarm.only(file), file, counts));
@@ -72,6 +71,21 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                 }
             });
             return missed;
+        }
+
+        private static String noFault(Swarm swarm) {
+            return swarm.files().stream()
+                    .flatMap(file -> file.header().scenarios().stream())
+                    .filter(scenario ->
+                            scenario.timeline().stream().anyMatch(TimelineStep::disturbs))
+                    .flatMap(scenario -> scenario.environment().fork().stream())
+                    .filter(fork -> !fork.crossedBy().isEmpty())
+                    .findFirst()
+                    .map(
+                            fork -> "faults: with seed " + fork.seed() + " of the mark no fault is"
+                                    + " repeated behind it; give a shorter 'every', or try another seed, as --from MARK:SEED")
+                    .orElse("faults: there is none to try, in the files or of those that --faults"
+                            + " leaves; add one, or give --floor faults=0" + ofMark(swarm));
         }
 
         private static String ofMark(Swarm swarm) {

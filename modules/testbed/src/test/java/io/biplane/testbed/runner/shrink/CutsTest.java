@@ -42,4 +42,21 @@ class CutsTest {
                         .map(key -> key + "=" + ((Tree.Scalar) last.at(key).orElseThrow()).text()))
                 .containsExactlyInAnyOrder(expected.split(" "));
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, at, 5s", "1, at, 5s", "2, after, again"})
+    void so_does_one_behind_a_repeated_step_when_its_last_firing_goes(
+            int firingsKept, String key, String value) {
+        Tree file = TreeReader.read("x.yaml", """
+                timeline:
+                  - { after: again, wait: 1s, pause: n1 }
+                  - { at: 1s, id: "again#1", pause: n2, for: 1s }
+                  - { at: 3s, id: "again#2", pause: n2, for: 1s }
+                """, new ArrayList<>()).orElseThrow();
+
+        Tree kept = Cuts.keeping(file, Cuts.steps(file).subList(0, 1 + firingsKept));
+
+        assertThat(Cuts.steps(kept).get(0).at(key).map(tree -> ((Tree.Scalar) tree).text()))
+                .contains(value);
+    }
 }
