@@ -83,13 +83,16 @@ record Corpus(Path path) {
 
         String words() {
             return "seed " + seed + " of " + file
-                    + (drawsOf.isEmpty() ? "" : " with the draws of other seeds");
+                    + (drawsOf.isEmpty() ? "" : " with the draws of " + draws());
+        }
+
+        private String draws() {
+            return drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
 
         String line() {
-            String draws = drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","));
             return seed + "\t" + (buildId + " " + flags).strip() + "\t" + file
-                    + (draws.isEmpty() ? "" : "\t" + draws) + "\n";
+                    + (drawsOf.isEmpty() ? "" : "\t" + draws()) + "\n";
         }
     }
 
@@ -171,6 +174,9 @@ record Corpus(Path path) {
                 known.ifPresent(held::add);
             } else {
                 known.ifPresent(undecided::add);
+                // The last of a seed is run: it must not keep another from its turn.
+                entries.removeIf(isOwn);
+                entries.addAll(0, own);
             }
         }
         // A name with a tab or a line's end in it would leave a file that no swarm can read.
@@ -213,16 +219,14 @@ record Corpus(Path path) {
             files.add(orders.file(number).file());
             seeds.add(orders.seed(number));
         }
-        Collection<Entry> entries = toRun(List.copyOf(files), seeds, changes, explores, tell);
         Map<String, Integer> numbers = orders.numbers();
+        Predicate<Entry> isPossible = entry -> entry.drawsOf().isEmpty()
+                || orders.isPossible(numbers.get(entry.name()), entry.drawsOf());
+        Collection<Entry> entries =
+                toRun(List.copyOf(files), seeds, changes, explores, isPossible, tell);
         Map<Integer, List<Long>> first = new TreeMap<>();
         for (Entry broken : entries) {
-            int number = numbers.get(broken.name());
-            first.put(number, broken.drawsOf());
-            if (!broken.drawsOf().isEmpty() && !orders.isPossible(number, broken.drawsOf())) {
-                tell.accept("broken before, and not possible in the file as it is now: "
-                        + broken.words() + ". It runs with its own; remove its line from " + path);
-            }
+            first.put(numbers.get(broken.name()), broken.drawsOf());
         }
         warningOfBuilds(entries, buildId).ifPresent(tell);
         return first;
@@ -236,6 +240,7 @@ record Corpus(Path path) {
      * @param seeds of the swarm
      * @param changes its flags that change files
      * @param explores whether seeds may have the draws of others
+     * @param isPossible whether the file allows an entry's draws
      * @param tell takes a word on each known failure that flags, or another of its seed, keep from
      *     running
      */
@@ -244,6 +249,7 @@ record Corpus(Path path) {
             Set<Long> seeds,
             List<String> changes,
             boolean explores,
+            Predicate<Entry> isPossible,
             Consumer<String> tell)
             throws IOException {
         Map<String, Entry> chosen = new TreeMap<>();
@@ -255,6 +261,11 @@ record Corpus(Path path) {
         String flags = flags(changes);
         for (Entry entry :
                 ofSwarm.stream().filter(one -> one.flags().equals(flags)).toList()) {
+            if (!isPossible.test(entry)) {
+                tell.accept("broken before, and not possible in the file as it is now: "
+                        + entry.words() + "; remove its line from " + path);
+                continue;
+            }
             Entry before = chosen.get(entry.name());
             boolean isOther = before != null && !before.drawsOf().equals(entry.drawsOf());
             if (isOther) {

@@ -32,6 +32,25 @@ class CorpusTest {
         assertThat(corpus.read()).extracting(Corpus.Entry::file).containsExactly("c.yaml");
     }
 
+    @Test
+    void a_failure_that_is_undecided_or_impossible_keeps_no_other_from_its_turn(@TempDir Path store)
+            throws Exception {
+        Corpus corpus = Corpus.of(store);
+        Files.writeString(corpus.path(), "1\tx\ta.yaml\t2\n1\tx\ta.yaml\n1\tx\ta.yaml\t5\n");
+
+        corpus.update(List.of(run("a.yaml", SwarmRun.Verdict.VACUOUS)), "x", List.of(), told::add);
+
+        assertThat(corpus.toRun(
+                        List.of("a.yaml"),
+                        Set.of(1L),
+                        List.of(),
+                        true,
+                        entry -> !entry.drawsOf().contains(5L),
+                        told::add))
+                .extracting(Corpus.Entry::drawsOf)
+                .containsExactly(List.of(2L));
+    }
+
     private static SwarmRun broken(String file) {
         return run(file, SwarmRun.Verdict.BROKEN);
     }
@@ -54,7 +73,8 @@ class CorpusTest {
         Files.writeString(
                 corpus.path(), "3\tx --nodes 5\ta.yaml\t2\n4\tx\ta.yaml\n4\tx\ta.yaml\t2\n");
 
-        assertThat(corpus.toRun(List.of("a.yaml"), Set.of(3L, 4L), List.of(), true, told::add))
+        assertThat(corpus.toRun(
+                        List.of("a.yaml"), Set.of(3L, 4L), List.of(), true, any -> true, told::add))
                 .extracting(Corpus.Entry::seed)
                 .containsExactly(4L);
         assertThat(told)
@@ -96,7 +116,7 @@ class CorpusTest {
         String link = Files.createSymbolicLink(store.resolve("b.yaml"), file).toString();
         corpus.update(List.of(broken(file.toString())), "dev", List.of(), told::add);
 
-        assertThat(corpus.toRun(List.of(link), Set.of(1L), List.of(), true, told::add))
+        assertThat(corpus.toRun(List.of(link), Set.of(1L), List.of(), true, any -> true, told::add))
                 .extracting(Corpus.Entry::file)
                 .containsExactly(link);
         corpus.update(List.of(run(link, SwarmRun.Verdict.HELD)), "dev", List.of(), told::add);
@@ -111,7 +131,8 @@ class CorpusTest {
         Corpus corpus = Corpus.of(store);
         Files.writeString(corpus.path(), "4\told\ta.yaml\n4\tunknown\ta.yaml\n");
 
-        assertThat(corpus.toRun(List.of("a.yaml"), Set.of(4L), List.of(), true, told::add))
+        assertThat(corpus.toRun(
+                        List.of("a.yaml"), Set.of(4L), List.of(), true, any -> true, told::add))
                 .extracting(Corpus.Entry::buildId)
                 .containsExactly("old");
         Files.writeString(corpus.path(), "1\told\ta.yaml\n1\tunknown\ta.yaml\n");

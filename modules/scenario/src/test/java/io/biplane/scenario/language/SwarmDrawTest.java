@@ -242,6 +242,21 @@ final class SwarmDrawTest {
                 .anyMatch(has -> !has.contains("mend"));
     }
 
+    @Test
+    void a_resume_stays_for_a_pause_that_waits_for_it() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                omit: first
+                timeline:
+                  - { at: 1s, id: first, pause: n2 }
+                  - { at: 3s, id: woken, resume: n2 }
+                  - { after: woken, wait: 2s, id: second, pause: n2 }
+                """, Overrides.NONE);
+
+        assertThat(groups(file.scenarios(1).get(0))).contains("second");
+    }
+
     private static List<String> before(long seconds, Scenario scenario) {
         return scenario.timeline().stream()
                 .filter(step -> step.trigger() instanceof StepTrigger.At at

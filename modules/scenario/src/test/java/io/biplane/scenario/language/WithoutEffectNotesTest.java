@@ -170,6 +170,29 @@ final class WithoutEffectNotesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"e.n1, with two nodes", "w.n1,"})
+    void two_nodes_are_noted_only_where_one_is_lost(String node, String note) throws Exception {
+        assertNoted("""
+                scenario: s
+                clusters: { e: { nodes: 2 }, w: { nodes: 3 } }
+                timeline: [{ at: 1s, kill: %s }]
+                """.formatted(node), note);
+    }
+
+    @Test
+    void all_links_are_too_many_for_a_budget_whoever_joins() {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3, spare_nodes: 1 } }
+                budget: { max_unavailable: 1 }
+                timeline: [{ at: 1s, hold_packets: { from: all_nodes }, for: 1s }]
+                """;
+
+        assertThatThrownBy(() -> ScenarioFile.parse("test.yaml", text, Overrides.NONE))
+                .hasMessageContaining("it takes 3 nodes");
+    }
+
+    @ParameterizedTest
     @CsvSource({"10s, leaves 'before' nothing", "9s,"})
     void so_is_a_warm_up_of_the_whole_run(String warmup, String note) throws Exception {
         assertNoted("""

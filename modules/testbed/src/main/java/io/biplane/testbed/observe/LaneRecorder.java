@@ -5,6 +5,7 @@ import io.biplane.testbed.result.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -76,9 +77,20 @@ final class LaneRecorder {
         List<Lane> lanes = new ArrayList<>();
         tracks.forEach((subject, track) -> {
             track.close(endNanos);
-            lanes.add(new Lane(kind, names.of(subject), cut(track.segments, endNanos)));
+            List<Lane.Segment> segments = new ArrayList<>();
+            endedAtZero(track).ifPresent(segments::add);
+            segments.addAll(cut(track.segments, endNanos));
+            lanes.add(new Lane(kind, names.of(subject), segments));
         });
         return lanes;
+    }
+
+    /** A step at zero may end a lease, and the gap behind it is told by its holder. */
+    private Optional<Lane.Segment> endedAtZero(Track track) {
+        return track.segments.stream()
+                .filter(segment -> kind == Lane.Kind.LEASE && segment.untilNanos() == 0)
+                .map(segment -> new Lane.Segment(segment.value(), segment.detail(), 0, 0))
+                .findFirst();
     }
 
     /** What there is of segments in [0, {@code endNanos}]. */

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param subject range ({@code main.kv/3}) or node ({@code n3})
  * @param segments in order of time, not overlapping; what lies between is a gap, in which nobody
- *     had it
+ *     had it. A lease that a step ends at zero has one of no length
  */
 public record Lane(Kind kind, String subject, List<Segment> segments) {
     public Lane {

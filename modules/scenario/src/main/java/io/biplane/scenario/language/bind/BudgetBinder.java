@@ -10,6 +10,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -201,6 +202,7 @@ final class BudgetBinder {
             TimelineStep step, FaultBudget budget, ClusterSpec cluster, boolean isOneOfSeveral) {
         List<NodeSpec> founders = cluster.founders();
         if (FaultBudget.cutsItsSides(step.verb())
+                && !((NetworkFault) step.verb()).isOnAllLinks()
                 && founders.size() < cluster.nodes().size()) {
             return; // what a majority is depends on who has joined
         }

@@ -101,7 +101,10 @@ final class Omission {
                 .anyMatch(other -> !kept.contains(other));
     }
 
-    /** Whether it stands written that a pause, by what it waits for, comes too late for it. */
+    /**
+     * Whether it stands written that a pause, by what it waits for, comes too late for it, and does
+     * not need it either.
+     */
     private static boolean isResumeBefore(
             TimelineStep step, TimelineStep pause, List<TimelineStep> timeline) {
         if (!(step.verb() instanceof Remedy.Resume)
@@ -114,6 +117,9 @@ final class Omission {
         for (int i = 0;
                 i < timeline.size() && link.trigger() instanceof StepTrigger.After after;
                 i++) {
+            if (step.isCalled(after.stepId())) {
+                return false;
+            }
             waitedNanos += after.delayNanos();
             link = timeline.stream()
                     .filter(other -> other.isCalled(after.stepId()))

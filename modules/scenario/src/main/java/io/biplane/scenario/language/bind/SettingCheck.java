@@ -227,7 +227,10 @@ final class SettingCheck {
     void noteTwoNodes(Scenario scenario, ClusterSpec cluster) {
         boolean isOneLost = scenario.timeline().stream()
                 .map(TimelineStep::verb)
-                .anyMatch(FaultBudget::takesItsNodes);
+                .filter(FaultBudget::takesItsNodes)
+                .flatMap(verb -> verb.sides().get(0).stream())
+                .anyMatch(target ->
+                        scenario.clusters().size() == 1 || target.mayBeIn(cluster.name()));
         if (isOneLost
                 && cluster.founders().size() == 2
                 && cluster.storage().replicationFactor() > 1) {

@@ -349,10 +349,12 @@ final class VerbBinder {
     /** The others of all nodes are, for each of them, the rest. */
     private List<Target> otherSide(Fields fields) {
         List<Target> to = ends(fields, VerbKeys.OTHER_SIDE);
-        boolean isOnAllLinks = Target.GroupKind.ALL_NODES.isAllOf(fields.value(VerbKeys.FROM))
-                && Target.GroupKind.OTHERS.isAllOf(to)
-                && ((Target.Group) to.get(0)).cluster().isEmpty();
-        return isOnAllLinks ? ends(fields, VerbKeys.FROM) : to;
+        List<Target> from = fields.value(VerbKeys.FROM);
+        if (!Target.GroupKind.ALL_NODES.isAllOf(from) || !Target.GroupKind.OTHERS.isAllOf(to)) {
+            return to;
+        }
+        String cluster = ((Target.Group) to.get(0)).cluster();
+        return cluster.isEmpty() || from.get(0).isIn(cluster) ? ends(fields, VerbKeys.FROM) : to;
     }
 
     private ActorName actor(Fields fields) {
