@@ -296,14 +296,11 @@ record Corpus(Path path) {
     /**
      * What a gate has missed: failures of its files and flags whose seeds have run with other
      * draws, as when a seed has two, or one was found while a swarm waited to be resumed.
-     *
-     * @param explores whether seeds may have the draws of others
      */
-    Optional<String> missedBy(
-            List<SwarmRun> runs, Orders orders, List<String> changes, boolean explores) {
+    List<String> missedBy(List<SwarmRun> runs, Orders orders, List<String> changes) {
         ToIntFunction<SwarmRun> numberOf = orders.numbering();
         List<String> waiting = readIfWhole().stream()
-                .filter(entry -> explores && entry.flags().equals(flags(changes)))
+                .filter(entry -> entry.flags().equals(flags(changes)))
                 .filter(entry -> runs.stream()
                         .filter(run -> run.seed() == entry.seed() && entry.isOfFile(run.file()))
                         .anyMatch(run -> !entry.isOf(run)
@@ -311,8 +308,8 @@ record Corpus(Path path) {
                 .map(Entry::words)
                 .toList();
         return waiting.isEmpty()
-                ? Optional.empty()
-                : Optional.of("corpus: broken before, and not run so now: " + some(waiting)
+                ? List.of()
+                : List.of("corpus: broken before, and not run so now: " + some(waiting)
                         + "; run the gate again, or remove the line from " + path);
     }
 

@@ -100,8 +100,7 @@ final class SwarmRunner {
             Journal journal = Journal.in(folder.path());
             journal.begin(plan.order().id(), asked(files, seeds), plan.first(), plan.known());
             begun = Optional.of(folder.path());
-            Swarm none =
-                    new Swarm(headers(files, seeds), seeds.text(), wanted, List.of(), List.of());
+            Swarm none = Swarm.before(headers(files, seeds), seeds.text(), wanted);
             SwarmConsole console =
                     new SwarmConsole(environment.out(), environment.err(), options());
             console.started(none);
@@ -116,11 +115,8 @@ final class SwarmRunner {
             Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
-            List<String> missed = missed(swarm, floors, flags.isGate() ? isLate : isCut, watch);
-            if (flags.isGate()) {
-                corpus.missedBy(runs, plan.orders(), changes.ofFiles(), flags.explores())
-                        .ifPresent(missed::add);
-            }
+            List<String> missed = new ArrayList<>(unrun(corpus, runs, plan));
+            missed.addAll(0, missed(swarm, floors, flags.isGate() ? isLate : isCut, watch));
             // Before the files: what was found is told on a full disk, too.
             console.summary(swarm, missed);
             corpus.update(swarm.runs(), buildId(), changes.ofFiles(), environment::tell);
@@ -203,6 +199,12 @@ final class SwarmRunner {
             missed.add("runs: none held, and none was broken");
         }
         return missed;
+    }
+
+    private List<String> unrun(Corpus corpus, List<SwarmRun> runs, Plan plan) {
+        return flags.isGate() && flags.explores()
+                ? corpus.missedBy(runs, plan.orders(), changes.ofFiles())
+                : List.of();
     }
 
     /**

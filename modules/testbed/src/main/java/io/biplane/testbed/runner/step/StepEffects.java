@@ -189,16 +189,7 @@ public final class StepEffects {
         List<String> reasons = new ArrayList<>();
         weakness(verb).ifPresent(reasons::add);
         if (verb instanceof NetworkFault links && links.isOnAllLinks()) {
-            List<String> running = names.get(0).stream()
-                    .filter(name -> runs.test(clusters.node(name)))
-                    .toList();
-            when(
-                            areStrangers(running.stream().map(List::of).toList()),
-                            "no two nodes of a cluster run")
-                    .ifPresent(reasons::add);
-            return reasons.stream()
-                    .map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why))
-                    .toList();
+            return missesOfAllLinks(reasons, names.get(0), runs);
         }
         if (names.size() > 1 && names.stream().allMatch(List::isEmpty)) {
             reasons.add("no side has a node, and clients talk to nodes alone");
@@ -243,6 +234,19 @@ public final class StepEffects {
         return Stream.concat(
                         reasons.stream().map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why)),
                         spared.stream().map(why -> new Miss(StepOutcome.Ending.IN_PART, why)))
+                .toList();
+    }
+
+    private List<Miss> missesOfAllLinks(
+            List<String> known, List<String> nodes, Predicate<SimNode> runs) {
+        List<List<String>> running = nodes.stream()
+                .filter(name -> runs.test(clusters.node(name)))
+                .map(List::of)
+                .toList();
+        return Stream.concat(
+                        known.stream(),
+                        when(areStrangers(running), "no two nodes of a cluster run").stream())
+                .map(why -> new Miss(StepOutcome.Ending.NO_EFFECT, why))
                 .toList();
     }
 

@@ -96,6 +96,11 @@ public record Swarm(
         canaries = List.copyOf(canaries);
     }
 
+    /** One of which no run has begun. */
+    public static Swarm before(List<File> files, String seeds, int wanted) {
+        return new Swarm(files, seeds, wanted, List.of(), List.of());
+    }
+
     /** The same with runs that had to fail. */
     public Swarm with(List<CanaryRun> planted) {
         return new Swarm(files, seeds, wanted, runs, planted);
