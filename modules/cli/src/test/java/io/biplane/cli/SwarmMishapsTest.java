@@ -214,7 +214,23 @@ class SwarmMishapsTest {
                 """);
 
         assertThat(told(3, stuck, "--seeds=5", "--gate", "--repeat=0"))
-                .contains("power_off 1", "slow_cpu 1", "after the last fault in 0 of 1 runs");
+                .contains("power_off 1", "slow_cpu 1", "after the last fault in 0 of 1 runs")
+                .contains("served: kv ends amid an outage; see biplane replay " + stuck);
+    }
+
+    @Test
+    void a_load_whose_writes_stay_refused_is_not_served_by_its_reads() throws IOException {
+        String setting = "{ at: %s, set_setting: { virtual_cluster: main, setting: %s } }, ";
+        String steps = setting.formatted(
+                        "0s", "kv.transaction.reject_over_max_intents_budget.enabled, value: true")
+                + setting.formatted("200ms", "kv.transaction.max_intents_bytes, value: 1");
+        String refused = file(
+                "refused.yaml",
+                TINY.replace("timeline: [", "timeline: [" + steps).replace("20/s", "100/s"));
+
+        assertThat(told(3, refused, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("served: no write of kv is acknowledged any more; see biplane replay "
+                        + refused + " --seed 1");
     }
 
     @Test

@@ -87,14 +87,15 @@ public record VariantResult(
     /**
      * What became of a load's operations when the last fault was over.
      *
-     * @param total of all that were due then
-     * @param lateUnanswered those without an answer that were due when the cluster had had time to
-     *     recover
-     * @param endsInOutage whether the load has an outage that no answer has ended
+     * @param isAsked whether the load has tried anything then, or waited for anything
+     * @param unserved what it did not get, in words; empty if it was served
      */
-    public record AfterFaults(OperationTotal total, long lateUnanswered, boolean endsInOutage) {
+    public record AfterFaults(boolean isAsked, Optional<String> unserved) {
         /** Our choice: a node's start, a lease that runs out, an election, and time to spare. */
         private static final long RECOVERY_NANOS = 15_000_000_000L;
+
+        /** Our choice: where conflicts fail every other one, so many fail once in a million. */
+        private static final int IN_VAIN_MIN = 20;
 
         /** Of a load, from the end of the last fault to that of the run. */
         public static AfterFaults of(Scenario scenario, Samples samples, Samples.Window calm) {
@@ -105,10 +106,40 @@ public record VariantResult(
             Samples.Window loaded = new Samples.Window(
                     calm.fromNanos(),
                     Math.min(calm.untilNanos(), load.arrivals().untilNanos()));
+            OperationTotal total = samples.total("", calm);
+            if (samples.endsInOutage("", loaded, load.workload().thinkNanosMax())) {
+                return without(load.name() + " ends amid an outage");
+            }
+            if (total.ok() == 0) {
+                return total.errors() == 0
+                        ? new AfterFaults(false, Optional.empty())
+                        : without("no operation of " + load.name() + " is acknowledged");
+            }
+            long unknown = samples.total("", late).unknown();
+            if (unknown > 0) {
+                return without(load.name() + " still has no answer to " + unknown
+                        + (unknown == 1 ? " operation" : " operations"));
+            }
+            // An application's operation may be refused for good, as when all seats are taken.
             return new AfterFaults(
-                    samples.total("", calm),
-                    samples.total("", late).unknown(),
-                    samples.endsInOutage("", loaded, load.workload().thinkNanosMax()));
+                    true,
+                    load.workload().isOwn()
+                            ? Optional.empty()
+                            : inVain(samples, calm).or(() -> inVain(samples, late)));
+        }
+
+        private static AfterFaults without(String what) {
+            return new AfterFaults(true, Optional.of(what));
+        }
+
+        /** Reads that are served do not make up for writes that are all refused. */
+        private static Optional<String> inVain(Samples samples, Samples.Window window) {
+            return samples.operations().stream()
+                    .map(operation -> samples.total(operation, window))
+                    .filter(total -> total.ok() == 0 && total.errors() >= IN_VAIN_MIN)
+                    .findFirst()
+                    .map(total -> "no " + total.operation() + " of " + total.load()
+                            + " is acknowledged any more");
         }
     }
 

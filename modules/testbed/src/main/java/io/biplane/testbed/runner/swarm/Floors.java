@@ -213,6 +213,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             missed.add("served: every load was served again after the last fault in "
                     + share.count() + " of " + share.total() + " runs, it has to be in " + served
                     + "%; if the cluster needs more time, give the file a later horizon");
+            missed.addAll(unserved(swarm));
         } else if (served > 0 && share.total() == 0) {
             boolean hasEnded = swarm.runs().stream().anyMatch(SwarmRun::isReachKnown);
             missed.add(
@@ -240,6 +241,18 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                                             + "; let 'always' have a checker of its load, or give --floor canary=0"));
         }
         return missed;
+    }
+
+    /** Of each file the first run that was not served: what it lacked, and how to see it. */
+    private static List<String> unserved(Swarm swarm) {
+        List<SwarmRun> runs = swarm.runs().stream()
+                .filter(run -> run.reach().recovery() == Reach.Recovery.NOT_SERVED)
+                .toList();
+        return swarm.byFile(runs).stream()
+                .map(own -> own.get(0))
+                .map(run -> "served: " + run.reach().unserved() + "; see "
+                        + swarm.file(run).replayCommand(run))
+                .toList();
     }
 
     private static long acknowledged(Swarm swarm) {

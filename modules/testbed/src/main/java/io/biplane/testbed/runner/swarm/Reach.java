@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import java.util.Optional;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  *     are {@link TriedFaults tried}
  * @param acknowledged operations that ended ok, of the variant that had fewest
  * @param recovery what clients had after the last fault, of the variant that had least
+ * @param unserved what a load did not get then, in words; empty unless one was not served
  * @param changes kinds of state change that any variant saw, and during which faults
  * @param unseen of those kinds, the ones that a variant did not see, by its label
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
@@ -37,6 +39,7 @@ public record Reach(
         Map<String, Integer> faults,
         long acknowledged,
         Recovery recovery,
+        String unserved,
         ChangesSeen changes,
         Map<String, List<String>> unseen,
         Map<String, Long> buggified,
@@ -47,6 +50,7 @@ public record Reach(
             new TreeMap<>(),
             0,
             Recovery.NO_CALM,
+            "",
             ChangesSeen.NONE,
             new TreeMap<>(),
             new TreeMap<>(),
@@ -56,8 +60,8 @@ public record Reach(
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
         /**
-         * A load had operations due and none acknowledged, or some unanswered long after, or it
-         * ends amid an outage.
+         * A load had operations due and none acknowledged, or none of one kind, or some unanswered
+         * long after, or it ends amid an outage.
          */
         NOT_SERVED,
         /** The last fault lasted to the end, or no operation was due after it. */
@@ -139,6 +143,10 @@ public record Reach(
                         .min()
                         .orElse(0),
                 isUntried && recovery == Recovery.SERVED ? Recovery.NO_CALM : recovery,
+                result.variants().stream()
+                        .flatMap(variant -> unserved(variant).stream())
+                        .findFirst()
+                        .orElse(""),
                 changes,
                 unseen(result, changes),
                 buggified,
@@ -219,18 +227,19 @@ public record Reach(
     }
 
     private static Recovery recovery(VariantResult variant) {
-        List<AfterFaults> due = variant.traffic().afterFaults().stream()
-                .filter(load ->
-                        load.total().ok() + load.total().errors() > 0 || load.endsInOutage())
-                .toList();
-        if (due.isEmpty()) {
-            return Recovery.NO_CALM;
+        if (unserved(variant).isPresent()) {
+            return Recovery.NOT_SERVED;
         }
-        return due.stream()
-                        .anyMatch(load -> load.total().ok() == 0
-                                || load.lateUnanswered() > 0
-                                || load.endsInOutage())
-                ? Recovery.NOT_SERVED
-                : Recovery.SERVED;
+        return variant.traffic().afterFaults().stream().anyMatch(AfterFaults::isAsked)
+                ? Recovery.SERVED
+                : Recovery.NO_CALM;
+    }
+
+    private static Optional<String> unserved(VariantResult variant) {
+        String label = variant.variant().label();
+        return variant.traffic().afterFaults().stream()
+                .flatMap(load -> load.unserved().stream())
+                .findFirst()
+                .map(what -> label.isEmpty() ? what : what + " with " + label);
     }
 }

@@ -33,13 +33,14 @@ import java.util.stream.Stream;
 public record Swarm(
         List<File> files, String seeds, int wanted, List<SwarmRun> runs, List<CanaryRun> canaries) {
     /**
-     * The worst first: by verdict and what was broken, then by how long clients had nothing, then
-     * by seed.
+     * The worst first: by verdict and what was broken, then those whose clients were not served
+     * again, then by how long clients had nothing, then by seed.
      */
     private static final Comparator<SwarmRun> WORST_FIRST = Comparator.comparing(SwarmRun::verdict)
             .thenComparing(
                     run -> run.failure().map(FailureClass::kind).orElse(FailureClass.Kind.ABSENCE),
                     Comparator.reverseOrder())
+            .thenComparing(run -> run.reach().recovery() == Reach.Recovery.NOT_SERVED)
             .thenComparingDouble(run -> run.run().map(SeedRun::outageNanos).orElse(0.0))
             .reversed()
             .thenComparingLong(SwarmRun::seed);

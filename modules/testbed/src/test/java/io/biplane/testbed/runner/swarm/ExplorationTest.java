@@ -57,6 +57,7 @@ class ExplorationTest {
                 Map.of(),
                 1,
                 Reach.Recovery.SERVED,
+                "",
                 ChangesSeen.of(Map.of(ChangesSeen.WHOLE_RUN, kinds)),
                 Map.of(),
                 Map.of(),

@@ -35,6 +35,7 @@ class PhaseOutagesTest {
                 Map.of(),
                 1,
                 Reach.Recovery.SERVED,
+                "",
                 ChangesSeen.NONE,
                 Map.of(),
                 Map.of(),

@@ -23,6 +23,7 @@ class SharedTraitsTest {
                 counts,
                 1,
                 Reach.Recovery.SERVED,
+                "",
                 ChangesSeen.NONE,
                 Map.of(),
                 Map.of("liveness.beat_skipped", skippedBeats),
