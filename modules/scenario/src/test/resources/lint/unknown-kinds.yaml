@@ -5,4 +5,4 @@ timeline:
   - { when: event(lease.aquired), kill: n1 }
 expect:
   sometimes: [event(raft.elected)]
-  overall: { count(breaker.triped): 0 }
+  overall: { count(breaker.triped): 0, count(fault.host.kill): 1 }

@@ -142,6 +142,7 @@ class StateChangesTest {
         kinds.remove("fault.*");
 
         assertThat(ChangeKinds.ALL).containsExactlyElementsOf(kinds);
+        assertThat(ChangeKinds.OF_FAULTS).isSubsetOf(TestbedChange.FaultHappened.KINDS);
     }
 
     @Test
@@ -234,7 +235,10 @@ class StateChangesTest {
         rows.values().forEach(page::append);
         page.append("\n`fault.*` stands for `")
                 .append(String.join("`, `", TestbedChange.FaultHappened.KINDS))
-                .append("`. A test counts them with `Cluster.count`; `event(kind)` takes none.\n");
+                .append("`. A test counts them with `Cluster.count`. `event(kind)` and ")
+                .append("`count(kind)` take those that a fault may bring about, and need not: `")
+                .append(String.join("`, `", ChangeKinds.OF_FAULTS))
+                .append("`.\n");
         return page.toString();
     }
 

@@ -25,5 +25,12 @@ public final class ChangeKinds {
             tenant.stopped version.finalized version.refused wall.refused
             """.strip().split("\\s+"));
 
+    /**
+     * What a fault may bring about, and need not. A run tells these among its faults, but no step
+     * says that they happen, so a file can ask for them.
+     */
+    public static final List<String> OF_FAULTS =
+            List.of("fault.disk.damage_found", "fault.disk.partly_written");
+
     private ChangeKinds() {}
 }

@@ -168,8 +168,10 @@ public final class RunRecorder implements TraceListener {
     /**
      * Which kinds of change were seen from the run's zero on, in all and while each kind of fault
      * was active. What the timeline does is itself none of them.
+     *
+     * @param ofFaults kinds of faults that count, as they come of a step only by chance
      */
-    public ChangesSeen changesSeen(List<FaultWindow> windows, long endNanos) {
+    public ChangesSeen changesSeen(List<FaultWindow> windows, List<String> ofFaults, long endNanos) {
         Map<String, List<FaultWindow>> byVerb = new TreeMap<>();
         windows.stream()
                 .filter(window -> window.action().isFault())
@@ -181,7 +183,9 @@ public final class RunRecorder implements TraceListener {
         // By kind: one count a verb, and behind them that of the whole run. A run has thousands.
         Map<String, long[]> counts = new TreeMap<>();
         for (Seen seen : changes) {
-            if (seen.atNanos() < endNanos && !seen.kind().startsWith(FAULTS)) {
+            boolean isDoneByStep =
+                    seen.kind().startsWith(FAULTS) && !ofFaults.contains(seen.kind());
+            if (seen.atNanos() < endNanos && !isDoneByStep) {
                 long[] ofKind =
                         counts.computeIfAbsent(seen.kind(), first -> new long[faults.size() + 1]);
                 ofKind[faults.size()]++;

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
@@ -215,7 +216,7 @@ final class VariantOutcome {
                         recorder.changesSeen(
                                 new Disturbances(scenario, faults)
                                         .whileDown(findings.effective(faults)),
-                                endNanos),
+                                ChangeKinds.OF_FAULTS, endNanos),
                         buggified(simulation)),
                 seen.explainer()
                         .map(explainer -> details(seen.messages(), explainer, phases))

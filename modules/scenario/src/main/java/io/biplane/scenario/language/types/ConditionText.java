@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** States a step can wait for. */
 public final class ConditionText {
-    static final String KIND = "[a-z]+\\.[a-z_]+";
+    static final String KIND = "(fault\\.)?[a-z]+\\.[a-z_]+";
 
     private static final Map<String, Condition.NodeState> STATES =
             Names.wordsOf(Condition.NodeState.values());
@@ -47,7 +47,12 @@ public final class ConditionText {
      * @throws BadValue when there is no such kind
      */
     public static String kind(String text) throws BadValue {
-        return kind(text, ChangeKinds.ALL);
+        if (text.startsWith("fault.") && !ChangeKinds.OF_FAULTS.contains(text)) {
+            throw BadValue.meaning("of the events of faults a file can name "
+                    + String.join(" and ", ChangeKinds.OF_FAULTS) + ", not '" + text
+                    + "'; for what a step does, name the step");
+        }
+        return ChangeKinds.OF_FAULTS.contains(text) ? text : kind(text, ChangeKinds.ALL);
     }
 
     /**

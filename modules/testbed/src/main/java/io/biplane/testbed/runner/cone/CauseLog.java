@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.cone;
 
+import io.biplane.testbed.change.TestbedChange;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
@@ -114,7 +115,10 @@ public final class CauseLog implements RunObserver, CauseListener {
         @Override
         public void changed(int cause, TraceEvent event) {
             if (event instanceof TraceEvent.StateChanged changed) {
-                keep(cause, changed);
+                keep(cause, changed.atNanos(), changed.host(), changed.change());
+            } else if (event instanceof TraceEvent.Fault fault) {
+                StateChange change = new TestbedChange.FaultHappened(fault.kind(), fault.detail());
+                keep(cause, fault.atNanos(), fault.host(), change);
             }
         }
 
@@ -130,10 +134,9 @@ public final class CauseLog implements RunObserver, CauseListener {
         naming = Optional.of(names);
     }
 
-    private void keep(int cause, TraceEvent.StateChanged changed) {
-        if (naming.isPresent() && kinds.stream().anyMatch(changed.change().kind()::startsWith)) {
-            Change change = new Change(
-                    cause, changed.atNanos() - zeroNanos, changed.host(), changed.change());
+    private void keep(int cause, long atNanos, String host, StateChange changed) {
+        if (naming.isPresent() && kinds.stream().anyMatch(changed.kind()::startsWith)) {
+            Change change = new Change(cause, atNanos - zeroNanos, host, changed);
             changes.add(change);
             change.range().ifPresent(id -> rangeNames.computeIfAbsent(id, naming.get()));
         }
