@@ -441,6 +441,22 @@ class ShrinkTest {
                 """)).contains("no_lost_writes(kv)").doesNotContain("innocent");
     }
 
+    @Test
+    @Tag("slow")
+    void a_load_without_an_answer_is_not_blamed_on_a_pause_whose_resume_has_gone()
+            throws Exception {
+        assertThat(shrunk("""
+                scenario: unanswered
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 5/s, keys: 5, from: 500ms } }
+                timeline:
+                  - { at: 100ms, id: innocent, pause: n1 }
+                  - { at: 200ms, resume: n1 }
+                  - { at: 300ms, power_off: n1 }
+                horizon: 2s
+                """)).contains("power_off").doesNotContain("innocent");
+    }
+
     /** With the failed operation alone, nothing would be acknowledged. */
     @Test
     @Tag("slow")

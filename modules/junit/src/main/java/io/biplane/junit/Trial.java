@@ -108,9 +108,8 @@ final class Trial {
             if (isOver || CheckResult.isOfStrict(result.kind())) {
                 removable.remove(Removable.END);
             }
-            boolean isOfMany = result.broken()
-                    .filter(kind -> kind == FailureClass.Kind.THRESHOLD)
-                    .isPresent();
+            boolean isOfMany = result.broken().equals(Optional.of(FailureClass.Kind.THRESHOLD))
+                    || CheckResult.isOfUnansweredLoad(result.kind());
             boolean isOfSafety = leader.thrown.isEmpty()
                     && result.broken().stream().allMatch(FailureClass.Kind::isOfSafety);
             if (!isOfSafety) {

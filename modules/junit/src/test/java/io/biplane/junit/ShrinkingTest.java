@@ -325,6 +325,56 @@ class ShrinkingTest {
         assertThat(told(Compared.class)).contains("steps=still:2s");
     }
 
+    static class Named {
+        @BiplaneTest(seeds = 1)
+        @Scenario("named-steps.yaml")
+        void test(Chaos chaos, SimClock clock, Cluster cluster) {
+            clock.run("1s");
+            chaos.kill("n3");
+            clock.await(() -> cluster.count("lease.transferred") > 0).within("500ms");
+        }
+    }
+
+    /** Without the kill, and with the step that a bound names, it would fail when all is mended. */
+    @Test
+    @Tag("slow")
+    void a_step_that_the_file_names_is_not_blamed_for_what_a_test_waits_for() {
+        assertThat(told(Named.class)).contains("the test fails there without any step too");
+    }
+
+    static class Chained {
+        @BiplaneTest(seeds = 1)
+        @Scenario("named-steps.yaml")
+        void test(SimClock clock, Cluster cluster) {
+            clock.run("1s");
+            assertThat(cluster.node("n2").isRunning()).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void steps_go_that_a_bound_a_heal_or_another_step_names_and_so_do_those_yet_to_come() {
+        assertThat(told(Chained.class)).contains("steps=dies:", "1 of 4 steps");
+    }
+
+    static class Unanswered {
+        @BiplaneTest(seeds = 1)
+        @Scenario(value = "two-faults.yaml", set = "timeline=[]")
+        void test(Chaos chaos, SimClock clock) {
+            chaos.pause("all_nodes");
+            clock.run("1ms");
+            chaos.inject("resume: all_nodes");
+            chaos.powerOff("all_nodes");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_load_without_an_answer_is_not_blamed_on_a_pause_whose_resume_has_gone() {
+        assertThat(told(Unanswered.class))
+                .contains("acknowledged(kv)", "steps=fault-3", "1 of 3 steps");
+    }
+
     static class Wrapping {
         @BiplaneTest(seeds = 1)
         void test(SimClock clock) {

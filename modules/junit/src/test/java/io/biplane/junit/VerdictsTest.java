@@ -306,6 +306,31 @@ class VerdictsTest {
         @BiplaneTest(seeds = 1)
         @Scenario(
                 value = FILE,
+                set = {"expect={}", "horizon=2s", "timeline=[]", "budget={ quiet: [[0s, 1s]] }"})
+        void asks_while_its_fault_waits(Chaos chaos, Load load, SimClock clock) {
+            clock.run("100ms");
+            chaos.inject("pause: all_nodes, for: 500ms");
+            clock.run("600ms");
+            assertThat(load.slowest()).isLessThan(Duration.ofMillis(200));
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {
+                    "expect={}",
+                    "horizon=1s",
+                    "timeline=[{ at: 800ms, mark: here }]",
+                    "from={ mark: here, seed: 7 }"
+                })
+        void asks_before_the_mark(Load load, SimClock clock) {
+            clock.run("500ms");
+            assertThat(load.errors()).isZero();
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
                 set = {"expect={}", "horizon=1s", "timeline=[{ at: 800ms, pause: all_nodes }]"})
         void asks_before_the_story(Load load, SimClock clock) {
             clock.run("500ms");
@@ -513,6 +538,8 @@ class VerdictsTest {
             awaits_a_latency      | had not come by
             awaits_service        | had not come by
             asks_before_the_story | a fault had begun when the test asked what clients got
+            asks_while_its_fault_waits | budget had let a fault of the test begin when it asked
+            asks_before_the_mark  | before which all seeds are one, had passed when the test asked
             asks_who_has_stopped  | a load that the test asks about still ran when the first fault began
             stalls_nobody         | with none of 1 seeds there was an actor /user/chlid to stall
             times_of_the_future   | that the test asks about at VerdictsTest.java:

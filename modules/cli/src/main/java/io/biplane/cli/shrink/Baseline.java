@@ -245,7 +245,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
      * picked one by one, the bad ones alone would break any bound.
      */
     boolean isOfMany() {
-        return isOf(OF_MANY::contains);
+        return isOf(OF_MANY::contains) || CheckResult.isOfUnansweredLoad(failure.name());
     }
 
     /**
@@ -290,12 +290,18 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
 
     /** Whether a bound is broken, which is one on these clusters with these settings. */
     boolean isOfBound() {
-        return failure.kind() == FailureClass.Kind.THRESHOLD;
+        return failure.kind() == FailureClass.Kind.THRESHOLD
+                || CheckResult.isOfUnansweredLoad(failure.name());
+    }
+
+    /** Whether what is broken has to hold of any run, whatever its faults. */
+    boolean isOfSafety() {
+        return failure.kind().isOfSafety() && !isOfBound();
     }
 
     /** What has to hold of any run does so however long a fault lasts. */
     Pairings pairings() {
-        return failure.kind().isOfSafety()
+        return isOfSafety()
                 ? Pairings.NONE
                 : Pairings.of(judged.fired(), id -> scenario.steps(id).get(0));
     }

@@ -149,7 +149,7 @@ final class Shrinker {
         }
         certainNodes();
         // A bound, or what a step demands, would be broken by coming too early alone.
-        if (baseline.failure().kind().isOfSafety() && soonerSteps()) {
+        if (baseline.isOfSafety() && soonerSteps()) {
             shorterRun();
         }
         if (!baseline.isOfBound()) {

@@ -3,7 +3,10 @@ package io.biplane.junit.shrink;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.grammar.Forks;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What of a seed's run takes place; the rest is left out.
@@ -99,9 +103,11 @@ public record Part(
     }
 
     /**
-     * The scenario of a seed with this part alone.
+     * The scenario of a seed with this part alone. The mark of {@code from} is in every part. What
+     * waited for a step that is left out waits for what that one waited for; its bounds and its
+     * heal go with it.
      *
-     * @throws InvalidScenario when a step that is left out has to come before one that is not
+     * @throws InvalidScenario when what is left cannot happen
      * @throws IllegalArgumentException when it names a step that neither the file nor a test has
      */
     public ScenarioFile of(ScenarioFile whole, long seed) throws InvalidScenario {
@@ -109,39 +115,83 @@ public record Part(
             return whole;
         }
         Tree tree = whole.shortened(seed);
-        if (steps.isPresent()) {
-            List<String> drawn = whole.scenarios(seed).stream()
-                    .flatMap(variant -> variant.timeline().stream())
-                    .map(TimelineStep::id)
-                    .toList();
-            for (Step step : steps.get()) {
-                if (!drawn.contains(step.id()) && !TestTrace.isOfTest(step.id())) {
-                    throw new IllegalArgumentException("there is no step '" + step.id()
-                            + "': those of the test are fault-1 and so on, those of its file "
-                            + drawn.stream().distinct().toList());
-                }
-            }
-            List<Tree> kept = new ArrayList<>();
-            for (Tree written : Cuts.steps(tree)) {
-                String id = ((Tree.Scalar) written.at(StepKeys.ID.name()).orElseThrow()).text();
-                // What the seed omits does not take place, and 'omit' still names it.
-                Optional<Tree> stays = drawn.contains(id)
-                        ? step(id).map(step -> step.of(written))
-                        : Optional.of(written);
-                stays.ifPresent(kept::add);
-            }
-            tree = Cuts.withSteps(tree, kept);
+        if (steps.isEmpty()) {
+            return parsed(whole, withoutTheRest(tree));
         }
+        List<String> drawn = whole.scenarios(seed).stream()
+                .flatMap(variant -> variant.timeline().stream())
+                .map(TimelineStep::id)
+                .toList();
+        checkSteps(drawn);
+        List<Tree> kept = new ArrayList<>();
+        List<Tree> gone = new ArrayList<>();
+        for (Tree written : Cuts.steps(tree)) {
+            Optional<Step> step = step(idOf(written));
+            // What the seed omits does not take place, and 'omit' still names it.
+            if (!drawn.contains(idOf(written)) || Forks.partsAt(written, tree)) {
+                kept.add(written);
+            } else {
+                step.ifPresentOrElse(own -> kept.add(own.of(written)), () -> gone.add(written));
+            }
+        }
+        Tree cut = Cuts.keeping(withMore(Cuts.withSteps(tree, gone), kept), kept);
+        try {
+            return parsed(whole, withoutTheRest(cut));
+        } catch (InvalidScenario stillNamed) {
+            // A bound, a heal or a key that is compared may name a step that is omitted.
+            return parsed(whole, omitting(withoutTheRest(withMore(cut, gone)), gone));
+        }
+    }
+
+    private void checkSteps(List<String> drawn) {
+        for (Step step : steps.orElseThrow()) {
+            if (!drawn.contains(step.id()) && !TestTrace.isOfTest(step.id())) {
+                throw new IllegalArgumentException("there is no step '" + step.id()
+                        + "': those of the test are fault-1 and so on, those of its file "
+                        + drawn.stream().distinct().toList());
+            }
+        }
+    }
+
+    private static String idOf(Tree step) {
+        return ((Tree.Scalar) step.at(StepKeys.ID.name()).orElseThrow()).text();
+    }
+
+    private static Tree withMore(Tree file, List<Tree> steps) {
+        return Cuts.withSteps(
+                file, Stream.concat(Cuts.steps(file).stream(), steps.stream()).toList());
+    }
+
+    /** The file that omits these steps, too, as far as it has them. */
+    private static Tree omitting(Tree file, List<Tree> steps) {
+        String key = ScenarioKeys.OMIT.name();
+        List<Tree> names = new ArrayList<>(file.at(key)
+                .map(some -> some instanceof Tree.Sequence list ? list.items() : List.of(some))
+                .orElse(List.of()));
+        steps.stream()
+                .map(Part::idOf)
+                .filter(Cuts.ids(file)::contains)
+                .forEach(id -> names.add(Cuts.scalar(id)));
+        return names.isEmpty()
+                ? file
+                : Overlay.set(file, key, new Tree.Sequence(names, file.position()))
+                        .orElseThrow();
+    }
+
+    /** Makes all cuts but those of steps. */
+    private Tree withoutTheRest(Tree file) {
+        Tree tree = file;
         for (Map.Entry<String, List<Operation>> load : operations.entrySet()) {
             tree = Cuts.only(tree, load.getKey(), load.getValue());
         }
         if (untilNanos.isPresent()) {
             tree = Cuts.until(tree, untilNanos.getAsLong());
         }
-        return ScenarioFile.parse(
-                whole.file(),
-                TreeWriter.write(isEven ? Cuts.withEvenLatencies(tree) : tree),
-                Overrides.NONE);
+        return isEven ? Cuts.withEvenLatencies(tree) : tree;
+    }
+
+    private static ScenarioFile parsed(ScenarioFile whole, Tree tree) throws InvalidScenario {
+        return ScenarioFile.parse(whole.file(), TreeWriter.write(tree), Overrides.NONE);
     }
 
     /** {@code steps=fault-2@n3:2s kv=1/3-5,2/7 until=4200ms even}; empty for the whole. */

@@ -11,6 +11,7 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.driven.DrivenRun;
@@ -232,6 +233,23 @@ public final class RunningTest {
                     "a fault had begun when the test asked what clients got",
                     faultsBeganAtNanos().findAny().isPresent());
         }
+        if (!run().scenario().budget().equals(FaultBudget.NONE)) {
+            trace.begun().stream()
+                    .filter(step -> step.verb().facts().fault())
+                    .forEach(step -> claims.add(
+                            "the scenario's budget had let a fault of the test begin when it asked"
+                                    + " what clients got",
+                            run().window(step.id())
+                                    .filter(window -> !window.machines().isEmpty())
+                                    .isPresent()));
+        }
+        run().scenario()
+                .environment()
+                .fork()
+                .ifPresent(fork -> claims.add(
+                        "the mark of 'from', before which all seeds are one, had passed when the"
+                                + " test asked what clients got",
+                        nowNanos() > fork.atNanos()));
     }
 
     /** The same of the clients of one load, which may be the wrong one. */

@@ -41,6 +41,7 @@ public record CheckResult(
     public static final String SET_UP = "set_up";
 
     private static final String STRICT = "strict ";
+    private static final String ACKNOWLEDGED = "acknowledged(";
     private static final String STATEMENTS = "statements(";
 
     /** Name of the check that no statement of a load is refused for what it says. */
@@ -79,6 +80,20 @@ public record CheckResult(
      */
     public static boolean isOfStrict(String name) {
         return name.startsWith(STRICT);
+    }
+
+    /** The name of the check that a load had an operation acknowledged. */
+    public static String acknowledged(String load) {
+        return ACKNOWLEDGED + load + ")";
+    }
+
+    /**
+     * Whether a check, or a class of failures, of this name says that a load had none. Unlike what
+     * has to hold of any run, that comes of a fault that is too long, of an early end, and of too
+     * few operations.
+     */
+    public static boolean isOfUnansweredLoad(String name) {
+        return name.startsWith(ACKNOWLEDGED);
     }
 
     /** Sorts of checks. */

@@ -43,7 +43,7 @@ public final class UnansweredLoads {
                         .findFirst()
                         .orElseThrow();
                 checks.add(new CheckResult(
-                        "acknowledged(" + load.name() + ")",
+                        CheckResult.acknowledged(load.name()),
                         CheckResult.Kind.ALWAYS,
                         Outcome.BROKEN,
                         due(ofLoad) + " operations were due and none was acknowledged",
