@@ -76,6 +76,7 @@ final class LeaseReasons {
         if (unwritten.isPresent() && chain.stream().noneMatch(cause -> cause.kind() == Kind.STEP)) {
             chain.addAll(lost(unserved.get(0)));
         }
+        chain.addAll(new QuorumReasons(troubles).of(gap, chain));
         supportKept(gap).ifPresent(chain::add);
         chain.add(takenOver(gap));
         return chain;

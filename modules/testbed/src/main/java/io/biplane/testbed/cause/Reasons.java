@@ -442,7 +442,8 @@ public final class Reasons {
         List<String> voters = troubles.votersBeside(step.host(), step.about(), step.fromNanos());
         troubles.loss(step.host(), voters, step.fromNanos(), step.untilNanos())
                 .ifPresent(lost -> chain.addAll(machines.lostBetween(lost, step.host())));
-        return chain;
+        List<Cause> befallen = new QuorumReasons(troubles).ofLeader(step);
+        return Chains.addsStep(befallen, chain) ? Chains.inTurn(chain, befallen) : chain;
     }
 
     /** Who held the keys, and what those operations waited for meanwhile. */

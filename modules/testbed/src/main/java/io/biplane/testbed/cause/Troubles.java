@@ -176,7 +176,7 @@ public record Troubles(
                         .thenComparing(Trouble::fromNanos));
     }
 
-    private List<Trouble> conditions(String host, long from, long until) {
+    List<Trouble> conditions(String host, long from, long until) {
         List<Trouble> all = new ArrayList<>(facts.conditions(host, from, until));
         load.ifPresent(asking -> all.removeIf(condition -> !facts.concerns(asking, condition)));
         for (Lane lane : lanes) {

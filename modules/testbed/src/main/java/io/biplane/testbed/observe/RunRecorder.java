@@ -171,7 +171,8 @@ public final class RunRecorder implements TraceListener {
      *
      * @param ofFaults kinds of faults that count, as they come of a step only by chance
      */
-    public ChangesSeen changesSeen(List<FaultWindow> windows, List<String> ofFaults, long endNanos) {
+    public ChangesSeen changesSeen(
+            List<FaultWindow> windows, List<String> ofFaults, long endNanos) {
         Map<String, List<FaultWindow>> byVerb = new TreeMap<>();
         windows.stream()
                 .filter(window -> window.action().isFault())

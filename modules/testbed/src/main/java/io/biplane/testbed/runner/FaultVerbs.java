@@ -314,9 +314,12 @@ final class FaultVerbs {
         }
         int startsBefore = disk.damagedStartCount();
         lasting.atItsEnd(firing, () -> {
-            if (disk.damagedStartCount() == startsBefore && !disk.machine().hasMetDamage()) {
+            boolean wasStarted = disk.damagedStartCount() > startsBefore;
+            if (!wasStarted && !disk.machine().hasMetDamage()) {
                 unread.accept(
                         node.name() + " was not started on that disk again, and has not read it");
+            } else if (wasStarted && disk.isDamaged() && disk.machine().isReady()) {
+                unread.accept(node.name() + " no longer needed that record when it was started");
             }
         });
     }

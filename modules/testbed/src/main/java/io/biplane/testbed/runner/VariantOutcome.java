@@ -1,7 +1,7 @@
 package io.biplane.testbed.runner;
 
-import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.model.LoadSpec;
@@ -216,7 +216,8 @@ final class VariantOutcome {
                         recorder.changesSeen(
                                 new Disturbances(scenario, faults)
                                         .whileDown(findings.effective(faults)),
-                                ChangeKinds.OF_FAULTS, endNanos),
+                                ChangeKinds.OF_FAULTS,
+                                endNanos),
                         buggified(simulation)),
                 seen.explainer()
                         .map(explainer -> details(seen.messages(), explainer, phases))

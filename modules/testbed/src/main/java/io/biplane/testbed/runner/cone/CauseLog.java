@@ -1,11 +1,11 @@
 package io.biplane.testbed.runner.cone;
 
-import io.biplane.testbed.change.TestbedChange;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.OperationPath;

@@ -239,9 +239,12 @@ public final class StepEffects {
 
     private List<Miss> missesOfAllLinks(
             List<String> known, List<String> nodes, Predicate<SimNode> runs) {
-        List<List<String>> running = nodes.stream()
-                .filter(name -> runs.test(clusters.node(name)))
-                .map(List::of)
+        // A spare of theirs that joins meanwhile is on those links, too.
+        List<SimCluster> meant = nodes.stream().map(clusters::of).toList();
+        List<List<String>> running = clusters.machines().stream()
+                .filter(machine -> meant.contains(clusters.of(machine.name())))
+                .filter(runs)
+                .map(machine -> List.of(machine.name()))
                 .toList();
         return Stream.concat(
                         known.stream(),

@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner.swarm;
 
-import java.util.Optional;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
@@ -13,6 +12,7 @@ import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
