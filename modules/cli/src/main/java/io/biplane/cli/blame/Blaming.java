@@ -1,5 +1,6 @@
 package io.biplane.cli.blame;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
@@ -31,6 +32,9 @@ final class Blaming {
      * taken by another in that time.
      */
     private static final long LATER_NANOS = 5_000_000_000L;
+
+    /** Real time without a word, if a future is over by then. Our choice. */
+    private static final long SILENCE_NANOS_MAX = 15_000_000_000L;
 
     private final CliEnvironment environment;
     private final Judge judge;
@@ -83,11 +87,10 @@ final class Blaming {
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Futures futures = new Futures(
                     judge, written, baseline.failure(), isCutShort, threads.executor(), over);
-            LongConsumer tryFrom =
-                    atNanos -> futures.from(atNanos, means.futures()).ifPresent(tried -> {
+            LongConsumer tryFrom = atNanos -> tried(futures, atNanos, means, startedAt)
+                    .ifPresent(tried -> {
                         bisection.add(tried.moment());
                         tried.others().forEach(other -> others.merge(other, 1, Integer::sum));
-                        progress(tried.moment(), startedAt);
                     });
             bisection.search(means.moments(), isOfBound ? endNanos : horizonNanos, over, tryFrom);
         }
@@ -164,16 +167,32 @@ final class Blaming {
         environment.err().flush();
     }
 
-    private void progress(Moment moment, long startedAt) {
+    /** The futures of one moment, with a row when they are over, and meanwhile if that is long. */
+    private Optional<Futures.Tried> tried(
+            Futures futures, long atNanos, Means means, long startedAt) {
+        AtomicLong toldAt = new AtomicLong(environment.nanos().getAsLong());
+        Optional<Futures.Tried> tried = futures.from(atNanos, means.futures(), done -> {
+            long now = environment.nanos().getAsLong();
+            if (done < means.futures() && now - toldAt.get() >= SILENCE_NANOS_MAX) {
+                toldAt.set(now);
+                progress(atNanos, done + " of " + means.futures() + " are tried", startedAt);
+            }
+        });
+        tried.map(all -> all.moment().failed())
+                .ifPresent(failed -> progress(
+                        atNanos, failed.count() + " of " + failed.total() + " fail", startedAt));
+        return tried;
+    }
+
+    private void progress(long atNanos, String what, long startedAt) {
         environment
                 .err()
                 .print(String.format(
                         Locale.ROOT,
-                        "%6.1fs  from %.3fs on %d of %d fail%n",
+                        "%6.1fs  from %.3fs on %s%n",
                         (environment.nanos().getAsLong() - startedAt) / 1e9,
-                        moment.atNanos() / 1e9,
-                        moment.failed().count(),
-                        moment.failed().total()));
+                        atNanos / 1e9,
+                        what));
         environment.err().flush();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.cli.blame;
 
+import java.util.function.IntConsumer;
 import io.biplane.base.random.SimRandom;
 import io.biplane.cli.shrink.Judge;
 import io.biplane.cli.threads.VariantThreads;
@@ -48,9 +49,10 @@ record Futures(
      * Tries some. The same numbers are drawn from each moment on, so that moments are compared and
      * not luck.
      *
+     * @param progress told how many are over, whenever one more is
      * @return empty when not one was tried to its end
      */
-    Optional<Tried> from(long atNanos, int count) {
+    Optional<Tried> from(long atNanos, int count, IntConsumer progress) {
         List<FutureTask<Optional<List<FailureClass>>>> tasks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long seed = new SimRandom(written.seed(), "blame." + i).nextLong(Integer.MAX_VALUE);
@@ -59,10 +61,13 @@ record Futures(
             tasks.add(task);
             executor.execute(task);
         }
-        List<List<FailureClass>> tried = tasks.stream()
-                .map(VariantThreads::result)
-                .flatMap(Optional::stream)
-                .toList();
+        List<List<FailureClass>> tried = new ArrayList<>();
+        for (FutureTask<Optional<List<FailureClass>>> task : tasks) {
+            VariantThreads.result(task).ifPresent(failures -> {
+                tried.add(failures);
+                progress.accept(tried.size());
+            });
+        }
         int failed = (int)
                 tried.stream().filter(failures -> failures.contains(wanted)).count();
         List<FailureClass> others = tried.stream()

@@ -1,5 +1,6 @@
 package io.biplane.cli.blame;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.Session;
@@ -204,6 +205,31 @@ class BlameTest {
         assertThat(session.out())
                 .contains("1 of 1 futures fail from the beginning, which are too few")
                 .doesNotContain("no way back");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_moment_that_takes_long_says_how_far_it_is() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("always.yaml"), STILL.replaceAll("\\{ one_of.*", "3s"));
+        Thread command = Thread.currentThread();
+        AtomicLong now = new AtomicLong();
+        // Ten seconds go by between two looks of the command.
+        Session session = new Session()
+                .with(() -> now.addAndGet(Thread.currentThread() == command ? 10_000_000_000L : 0));
+
+        session.run(
+                "blame",
+                "" + file,
+                "--futures=4",
+                "--moments=1",
+                "--jobs=2",
+                "--budget=1h",
+                "--out=" + folder.resolve("b.svg"));
+
+        assertThat(session.err())
+                .contains("from 0.000s on 2 of 4 are tried", "from 0.000s on 4 of 4 fail")
+                .doesNotContain("1 of 4 are tried", "4 of 4 are tried");
     }
 
     /** How many futures fail that begin with the run. */
