@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Models beside the plain register: known histories, and random ones against brute force. */
@@ -189,6 +190,24 @@ class OtherModelsTest {
         assertThat(verdict.validity())
                 .as(verdict.toString())
                 .isEqualTo(isLinearizable ? Validity.VALID : Validity.INVALID);
+    }
+
+    /** The two numbers have one hash, so neither size nor sum tell the read from the set. */
+    @Test
+    void a_read_with_one_element_twice_fits_no_set_of_two() throws Exception {
+        String adds = "|-add 0-| |-add 4294967297-| ";
+
+        assertThat(fitsInTurn(SetModel.whole(), adds + "|-read:0 4294967297-|")).isTrue();
+        assertThat(fitsInTurn(SetModel.whole(), adds + "|-read:0 0-|")).isFalse();
+    }
+
+    /** By the model alone, without what the checker sees before it searches. */
+    private static <S> boolean fitsInTurn(Model<S> model, String drawing) throws Exception {
+        Optional<S> state = Optional.of(model.initial());
+        for (Operation operation : Histories.drawn(drawing)) {
+            state = state.flatMap(model.bind(operation)::apply);
+        }
+        return state.isPresent();
     }
 
     @Test
