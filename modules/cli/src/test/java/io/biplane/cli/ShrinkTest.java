@@ -457,6 +457,50 @@ class ShrinkTest {
                 """)).contains("power_off").doesNotContain("innocent");
     }
 
+    /**
+     * Each holds without its step {@code guilty}, and so has what is left of it: else the story
+     * would be that of another failure.
+     */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource(delimiter = '|', textBlock = """
+            a cold client           | 1 | 5s  | expect: { after m: { count(plan.cold): 0 } } \
+            | { at: 2s, id: m, mark: warm }, \
+              { at: 2500ms, id: guilty, crash_sql_server: { node: n1 } }
+            a start as slow as usual, in a quiet window | 3 | 8s | budget: { quiet: [[6s, 8s]] } \
+            | { at: 500ms, id: guilty, damage_disk: { node: n2, store: log } }, { at: 1s, kill: n2 }
+            a start as slow as usual, under strict | 3 | 3s | strict: true \
+            | { at: 1s, kill: n2, for: 500ms }, { at: 1100ms, id: guilty, disk_stall: n2 }
+            a service that stays stopped | 1 | 16s | expect: { overall: { kv.unavailable: < 6s } } \
+            | { at: 1s, sql: ALTER VIRTUAL CLUSTER main STOP SERVICE }, \
+              { at: 3s, sql: ALTER VIRTUAL CLUSTER main START SERVICE SHARED }, \
+              { at: 8s, id: guilty, pause: all_nodes, for: 7s }
+            a node that is not drained | 3 | 12s | expect: { overall: { kv.max: < 1500ms } } \
+            | { at: 1s, drain: n1 }, { at: 5s, pause: n1, for: 3s }, \
+              { at: 9s, id: guilty, pause: [n2, n3], for: 2s }
+            """)
+    void nothing_takes_the_place_of_the_guilty_step(
+            String what, int nodes, String horizon, String wanted, String steps) throws Exception {
+        shrunk("""
+                scenario: guilty
+                clusters: { east: { nodes: %d, storage: heap } }
+                timings: { start: 200ms }
+                load: { kv: { workload: kv, clients: 3, rate: 10/s, read_percent: 100, keys: 20 } }
+                horizon: %s
+                timeline: [%s]
+                %s
+                """.formatted(nodes, horizon, steps, wanted));
+        Session mended = new Session();
+
+        int code = mended.run(
+                "run",
+                folder.resolve("small.yaml").toString(),
+                "--set=omit=guilty",
+                "--out=" + folder.resolve("store"));
+
+        assertThat(code).as(what + "\n" + mended.out() + mended.err()).isZero();
+    }
+
     /** With the failed operation alone, nothing would be acknowledged. */
     @Test
     @Tag("slow")

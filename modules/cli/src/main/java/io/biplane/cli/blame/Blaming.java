@@ -1,6 +1,5 @@
 package io.biplane.cli.blame;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
@@ -13,7 +12,6 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.Moment;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
 import java.io.IOException;
@@ -21,6 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -87,8 +86,8 @@ final class Blaming {
         try (VariantThreads threads = VariantThreads.of(means.jobs())) {
             Futures futures = new Futures(
                     judge, written, baseline.failure(), isCutShort, threads.executor(), over);
-            LongConsumer tryFrom = atNanos -> tried(futures, atNanos, means, startedAt)
-                    .ifPresent(tried -> {
+            LongConsumer tryFrom =
+                    atNanos -> tried(futures, atNanos, means, startedAt).ifPresent(tried -> {
                         bisection.add(tried.moment());
                         tried.others().forEach(other -> others.merge(other, 1, Integer::sum));
                     });

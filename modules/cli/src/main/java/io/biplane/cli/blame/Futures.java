@@ -1,6 +1,5 @@
 package io.biplane.cli.blame;
 
-import java.util.function.IntConsumer;
 import io.biplane.base.random.SimRandom;
 import io.biplane.cli.shrink.Judge;
 import io.biplane.cli.threads.VariantThreads;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
  * Runs what would have become of a run, had other numbers been drawn from a moment on.

@@ -10,6 +10,8 @@ import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.draw.StepIds;
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
@@ -292,6 +294,46 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     boolean isOfBound() {
         return failure.kind() == FailureClass.Kind.THRESHOLD
                 || CheckResult.isOfUnansweredLoad(failure.name());
+    }
+
+    /**
+     * Whether something took too long: a bound, a step under {@code strict}, or a recovery in a
+     * quiet window. On other clusters, or with the usual timings, anything might.
+     */
+    boolean isOfTimes() {
+        return isOfBound()
+                || CheckResult.isOfStrict(failure.name())
+                || CheckResult.isOfQuiet(failure.name());
+    }
+
+    /**
+     * Of a broken bound, a file without its steps, but for marks and those that the bound's window
+     * hangs on. Empty for other failures.
+     */
+    Optional<Tree> control(Tree file) {
+        if (failure.kind() != FailureClass.Kind.THRESHOLD) {
+            return Optional.empty();
+        }
+        List<String> needed = Stream.concat(
+                        lastStepOfBound().stream(),
+                        bounds().flatMap(bound -> bound.scope().window().reference().stream())
+                                .flatMap(name ->
+                                        TimelineStep.meant(name, scenario.timeline()).stream())
+                                .map(TimelineStep::id))
+                .toList();
+        return Optional.of(Cuts.keeping(
+                file,
+                Cuts.steps(file).stream()
+                        .filter(step -> Forks.markOf(step).isPresent()
+                                || StepIds.written(step)
+                                        .filter(needed::contains)
+                                        .isPresent())
+                        .toList()));
+    }
+
+    /** Whether another run has the failure, beside whatever else. */
+    boolean isBrokenIn(Judged other) {
+        return other.run().failures().contains(failure);
     }
 
     /** Whether what is broken has to hold of any run, whatever its faults. */

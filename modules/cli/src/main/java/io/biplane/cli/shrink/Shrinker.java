@@ -41,6 +41,7 @@ final class Shrinker {
     private final Judge judge;
     private final Trials trials;
     private final Baseline baseline;
+    private final Tree plain;
     private final Consumer<Tree> smaller;
     private final OperationCuts operationCuts;
     /** Ids of steps that stay whatever is tried. */
@@ -64,6 +65,7 @@ final class Shrinker {
         this.trials = trials;
         this.best = baseline.tree();
         this.baseline = baseline;
+        this.plain = baseline.plain(judge);
         this.operationCuts = new OperationCuts(baseline);
         this.smaller = smaller;
     }
@@ -73,9 +75,8 @@ final class Shrinker {
         premises = baseline.premises();
         fixed.addAll(premises.steps());
         baseline.lastStepOfBound().ifPresent(fixed::add);
-        Tree plain = baseline.plain(judge);
         pairings = baseline.pairings().among(Cuts.ids(plain));
-        begin(plain);
+        begin();
         goOnWith(RareDecisions.settledAtOnce(best, judge, trials));
         Tree loaded = Cuts.until(plain, baseline.endNanos());
         do {
@@ -97,11 +98,12 @@ final class Shrinker {
         return isAnother && firstOf(List.of(failing)).isPresent();
     }
 
-    private void begin(Tree plain) {
+    private void begin() {
         long endNanos = baseline.endNanos();
         Tree named = DrawnNodes.written(plain, baseline, judge);
-        if (baseline.isOfSilence() || baseline.isOfMany()) {
-            // Steps are judged with all operations, and stay then.
+        if (baseline.isOfBound()) {
+            // Steps are judged with all operations, and stay then: with few, clients are cold, or
+            // keep sessions that they would have left, and other steps break the bound.
             firstOf(Stream.of(named, plain)
                     .flatMap(file -> Stream.of(Cuts.until(file, endNanos), file))
                     .toList());
@@ -152,7 +154,7 @@ final class Shrinker {
         if (baseline.isOfSafety() && soonerSteps()) {
             shorterRun();
         }
-        if (!baseline.isOfBound()) {
+        if (!baseline.isOfTimes()) {
             fewer(() -> Counts.ofClusters(best));
         }
         // Operations that share a client wait for each other, which would break any bound.
@@ -187,7 +189,7 @@ final class Shrinker {
             for (List<String> section : Cuts.LATENCIES) {
                 usual = Overlay.without(usual, section);
             }
-            firstOf(Stream.of(baseline.isOfBound() ? best : usual, best)
+            firstOf(Stream.of(baseline.isOfTimes() ? best : usual, best)
                     .distinct()
                     .map(Cuts::withEvenLatencies)
                     .toList());
@@ -220,13 +222,10 @@ final class Shrinker {
                 .filter(place -> hasFixedSteps(candidates.get(place)))
                 .boxed()
                 .toList();
-        OptionalInt failing = trials
-                .firstFailing(places.stream()
-                        .map(place -> text(candidates.get(place)))
-                        .toList())
-                .stream()
-                .map(places::get)
-                .findFirst();
+        OptionalInt failing =
+                trials.firstFailing(places.stream().map(candidates::get).toList(), plain).stream()
+                        .map(places::get)
+                        .findFirst();
         failing.ifPresent(index -> {
             best = candidates.get(index);
             smaller.accept(best);
@@ -304,7 +303,7 @@ final class Shrinker {
         long nodeCount = Counts.nodes(scenario());
         long operationCount = Size.of(scenario()).operations();
         List<List<String>> needed = hasEvenLatencies() ? Cuts.LATENCIES : List.of();
-        List<List<String>> removable = (baseline.isOfBound()
+        List<List<String>> removable = (baseline.isOfTimes()
                         ? Cuts.detailsOfBound(whole)
                         : Cuts.details(whole))
                 .stream()

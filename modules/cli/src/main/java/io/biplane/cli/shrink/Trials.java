@@ -2,6 +2,8 @@ package io.biplane.cli.shrink;
 
 import io.biplane.cli.shrink.Judge.Judged;
 import io.biplane.cli.threads.VariantThreads;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.testbed.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
@@ -12,9 +14,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,6 +35,10 @@ final class Trials {
 
     private final Set<String> harmless = new LinkedHashSet<>();
     private final Map<FailureClass, String> others = new TreeMap<>();
+
+    /** Whether they fail, by the texts of files without their steps. */
+    private final Map<String, Boolean> controls = new ConcurrentSkipListMap<>();
+
     private int count;
     /** How far the last run that failed as wanted went. */
     private long endedAtNanos;
@@ -44,6 +52,43 @@ final class Trials {
 
     /** The first text that fails as wanted; empty: none, or there is no time left. */
     OptionalInt firstFailing(List<String> texts) {
+        return firstFailing(texts, (index, stopped) -> true);
+    }
+
+    /**
+     * The same of files that have to fail by their steps, if the whole run did. With fewer
+     * operations a client is cold, and its first one may break a bound all by itself.
+     *
+     * @param whole the file that was given
+     */
+    OptionalInt firstFailing(List<Tree> files, Tree whole) {
+        List<String> texts = files.stream().map(TreeWriter::write).toList();
+        return firstFailing(
+                texts,
+                (index, stopped) -> wanted.control(files.get(index))
+                        .map(TreeWriter::write)
+                        .map(control -> !control.equals(texts.get(index))
+                                        && fails(control, stopped).equals(Optional.of(false))
+                                || wanted.control(whole)
+                                        .flatMap(own -> fails(TreeWriter.write(own), stopped))
+                                        .orElse(false))
+                        .orElse(true));
+    }
+
+    /** Empty if it was stopped. One that cannot happen does not fail. */
+    private Optional<Boolean> fails(String control, BooleanSupplier stopped) {
+        if (!controls.containsKey(control)) {
+            Optional<Judged> judged = judge.run(control, stopped);
+            if (judged.isPresent() || !stopped.getAsBoolean()) {
+                controls.put(control, judged.filter(wanted::isBrokenIn).isPresent());
+            }
+        }
+        return Optional.ofNullable(controls.get(control));
+    }
+
+    /** @param counts asked of the text at an index once that has failed as wanted */
+    private OptionalInt firstFailing(
+            List<String> texts, BiPredicate<Integer, BooleanSupplier> counts) {
         AtomicInteger first = new AtomicInteger(Integer.MAX_VALUE);
         List<FutureTask<Optional<Judged>>> tasks = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
@@ -55,7 +100,7 @@ final class Trials {
                     return Optional.empty();
                 }
                 Optional<Judged> judged = judge.run(text, stopped);
-                if (judged.filter(wanted::isShownBy).isPresent()) {
+                if (judged.filter(wanted::isShownBy).isPresent() && counts.test(index, stopped)) {
                     first.accumulateAndGet(index, Math::min);
                 }
                 return judged;

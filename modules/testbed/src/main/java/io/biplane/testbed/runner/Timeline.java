@@ -155,7 +155,7 @@ final class Timeline {
     private void judge(FaultBudget.Quiet window, List<Lack> amiss) {
         check(
                 amiss.isEmpty() ? Outcome.HELD : Outcome.BROKEN,
-                "quiet from " + DurationText.print(window.fromNanos()),
+                CheckResult.quiet(DurationText.print(window.fromNanos())),
                 amiss.isEmpty()
                         ? "every range has its leader, leaseholder and replicas, every load is served"
                         : String.join("; ", amiss.stream().map(Lack::words).toList()),

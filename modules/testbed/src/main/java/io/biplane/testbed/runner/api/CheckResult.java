@@ -41,6 +41,7 @@ public record CheckResult(
     public static final String SET_UP = "set_up";
 
     private static final String STRICT = "strict ";
+    private static final String QUIET = "quiet from ";
     private static final String ACKNOWLEDGED = "acknowledged(";
     private static final String STATEMENTS = "statements(";
 
@@ -80,6 +81,16 @@ public record CheckResult(
      */
     public static boolean isOfStrict(String name) {
         return name.startsWith(STRICT);
+    }
+
+    /** The name of the check of a quiet window, by its beginning as it is written. */
+    public static String quiet(String from) {
+        return QUIET + from;
+    }
+
+    /** Whether a check, or a class of failures, of this name is about a quiet window. */
+    public static boolean isOfQuiet(String name) {
+        return name.startsWith(QUIET);
     }
 
     /** The name of the check that a load had an operation acknowledged. */

@@ -12,9 +12,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Which steps of a run have ended which faults, or have prepared which steps. A short pause without
@@ -26,6 +30,10 @@ public record Pairings(List<Pair> pairs) {
 
     private static final Set<Effect> ENDED_BY_A_START =
             EnumSet.of(Effect.ENDS, Effect.DRAINS, Effect.DRAINS_AND_ENDS);
+
+    /** The name of a setting that is set or reset, or of a service that is stopped or started. */
+    private static final Pattern CHANGED = Pattern.compile(
+            "(?:set\\s+cluster\\s+setting\\s+|(?=[\\w-]+\\W+(?:stop|start)\\s+service))([\\w.-]+)");
 
     /** Ids of a step and of one that it needs, and when that has fired. */
     public record Pair(String step, String needed, long atNanos) {}
@@ -52,11 +60,15 @@ public record Pairings(List<Pair> pairs) {
                         && later.fromNanos() - fault.fromNanos()
                                 < step.forNanos().orElse(Long.MAX_VALUE);
                 boolean isHealed = verb instanceof Remedy.Heal heal && heals(heal, step);
-                if (isInForce
-                        && (isHealed || brings(verb, step) && left.removeAll(later.machines()))) {
+                boolean isUndone = !step.disturbs() && undoes(verb, step.verb());
+                if (isUndone
+                        || isInForce
+                                && (isHealed
+                                        || brings(verb, step)
+                                                && left.removeAll(later.machines()))) {
                     pairs.add(new Pair(fault.step(), later.step(), later.fromNanos()));
                 }
-                if (isHealed) {
+                if (isHealed || isUndone) {
                     break;
                 }
             }
@@ -72,9 +84,9 @@ public record Pairings(List<Pair> pairs) {
     }
 
     /**
-     * A drain prepares the end of its node's process, a join prepares a decommission. A setting may
-     * prepare whatever disturbs, and so may a hand-over to a node that this spares, unless they are
-     * themselves a storm.
+     * A drain or a decommission prepares a fault of its node, a join prepares a decommission. A
+     * setting may prepare whatever disturbs, and so may a hand-over to a node that this spares,
+     * unless they are themselves a storm.
      */
     private static boolean prepares(
             FaultWindow earlier, FaultWindow later, Function<String, TimelineStep> steps) {
@@ -90,8 +102,31 @@ public record Pairings(List<Pair> pairs) {
         }
         boolean endsProcess =
                 second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
+        boolean hasCleared = first instanceof AdminVerb.Decommission
+                || first instanceof ProcessVerb.Drain
+                        && later.fromNanos() - earlier.fromNanos()
+                                < before.forNanos().orElse(Long.MAX_VALUE);
         return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
-                || first instanceof ProcessVerb.Drain && endsProcess && !isApart;
+                || first instanceof ProcessVerb.Drain && endsProcess && !isApart
+                || hasCleared && second.facts().fault() && !isApart;
+    }
+
+    /** Whether two statements change the same setting, or the same service. */
+    private static boolean undoes(Verb later, Verb earlier) {
+        return changedBy(earlier).isPresent() && changedBy(earlier).equals(changedBy(later));
+    }
+
+    private static Optional<String> changedBy(Verb verb) {
+        if (verb instanceof AdminVerb.SetSetting set) {
+            return Optional.of(set.virtualCluster() + " " + set.setting());
+        }
+        if (verb instanceof AdminVerb.Sql sql) {
+            Matcher changed = CHANGED.matcher(sql.statement().toLowerCase(Locale.ROOT));
+            return changed.find()
+                    ? Optional.of(sql.virtualCluster() + " " + changed.group(1))
+                    : Optional.empty();
+        }
+        return Optional.empty();
     }
 
     private static boolean heals(Remedy.Heal heal, TimelineStep fault) {

@@ -57,7 +57,7 @@ public record FailureClass(Kind kind, String name, String witness)
     private static final Comparator<FailureClass> WORST_FIRST = Comparator.comparing(
                     FailureClass::kind)
             // What a quiet window lacks may follow from a step that was refused.
-            .thenComparing(failure -> failure.name().startsWith("quiet "))
+            .thenComparing(failure -> CheckResult.isOfQuiet(failure.name()))
             .thenComparing(FailureClass::name)
             .thenComparing(FailureClass::witness);
 
