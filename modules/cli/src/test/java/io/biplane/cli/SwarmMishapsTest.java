@@ -229,8 +229,48 @@ class SwarmMishapsTest {
                 TINY.replace("timeline: [", "timeline: [" + steps).replace("20/s", "100/s"));
 
         assertThat(told(3, refused, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
-                .contains("served: no write of kv is acknowledged any more; see biplane replay "
-                        + refused + " --seed 1");
+                .contains(
+                        "served: no write of kv is acknowledged after the faults; see biplane replay "
+                                + refused + " --seed 1");
+    }
+
+    @Test
+    @Tag("slow")
+    void nodes_that_never_come_back_are_no_fault_that_lasts() throws IOException {
+        String dead = file("dead.yaml", """
+                scenario: dead
+                horizon: 25s
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 4/s, keys: 5 } }
+                timeline:
+                  - { at: 500ms, id: a, kill: n3 }
+                  - { at: 4s, id: b, damage_disk: { node: n2, store: log } }
+                  - { after: b, id: c, kill: [n1, n2], for: 200ms }
+                expect: { always: [raft_safety] }
+                """);
+
+        assertThat(told(3, dead, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("served: kv ends amid an outage");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_load_of_which_some_clients_never_get_in_again_is_not_served() throws IOException {
+        String full = file("full.yaml", """
+                scenario: full
+                horizon: 10s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 4, rate: 8/s, keys: 20, timeout: 1s } }
+                timeline:
+                  - at: 1s
+                    set_setting:
+                      { virtual_cluster: main, setting: server.max_connections_per_gateway, value: 1 }
+                  - { at: 2s, connection_storm: kv }
+                expect: { always: [no_lost_writes(kv)] }
+                """);
+
+        assertThat(told(3, full, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
+                .contains("served: kv has errors to its end: no answer within");
     }
 
     @Test

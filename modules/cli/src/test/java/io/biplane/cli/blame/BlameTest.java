@@ -1,6 +1,5 @@
 package io.biplane.cli.blame;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.Session;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** {@code blame}, of a run whose point of no return is known. */
 class BlameTest {

@@ -27,10 +27,10 @@ public final class ChangeKinds {
 
     /**
      * What a fault may bring about, and need not. A run tells these among its faults, but no step
-     * says that they happen, so a file can ask for them.
+     * says that they happen, so a file can ask for them. Damage that is found has
+     * {@code disk.ended_process}.
      */
-    public static final List<String> OF_FAULTS =
-            List.of("fault.disk.damage_found", "fault.disk.partly_written");
+    public static final List<String> OF_FAULTS = List.of("fault.disk.partly_written");
 
     private ChangeKinds() {}
 }

@@ -6,6 +6,7 @@ import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Action;
+import io.biplane.testbed.result.FaultWindow.Subject;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -41,6 +42,15 @@ final class QuorumReasons {
         boolean isAt(long nanos) {
             return fromNanos <= nanos && nanos < untilNanos;
         }
+
+        boolean isOfMachine() {
+            return voters.size() == 1;
+        }
+
+        /** A voter that is away does not even hear itself. */
+        boolean parts(String one, String other) {
+            return List.of(one, other).containsAll(voters);
+        }
     }
 
     /**
@@ -50,13 +60,22 @@ final class QuorumReasons {
      * @param told what is said of the gap already; its steps are not told again
      */
     List<Cause> of(LeaseGap gap, List<Cause> told) {
-        List<String> voters = troubles.voters().of(gap.range(), gap.fromNanos());
-        List<Obstacle> all = obstacles(gap, voters);
         TreeSet<Long> changes = new TreeSet<>(List.of(gap.fromNanos(), gap.untilNanos()));
+        changes.addAll(troubles.voters().changes(gap.range(), gap.fromNanos(), gap.untilNanos()));
+        List<Obstacle> all = obstacles(
+                gap,
+                changes.headSet(gap.untilNanos()).stream()
+                        .flatMap(at -> troubles.voters().of(gap.range(), at).stream())
+                        .distinct()
+                        .toList());
         all.forEach(one -> changes.addAll(List.of(one.fromNanos(), one.untilNanos())));
         Map<Obstacle, Long> nanosOf = new LinkedHashMap<>();
         for (long at : changes.subSet(gap.fromNanos(), gap.untilNanos())) {
-            for (Obstacle one : againstQuorum(voters, all, at)) {
+            List<String> voters = troubles.voters().of(gap.range(), at);
+            List<Obstacle> now = all.stream()
+                    .filter(one -> one.isAt(at) && voters.containsAll(one.voters()))
+                    .toList();
+            for (Obstacle one : againstQuorum(voters, now)) {
                 nanosOf.merge(one, changes.higher(at) - at, Long::sum);
             }
         }
@@ -72,48 +91,57 @@ final class QuorumReasons {
                 more);
     }
 
-    /** Of those with a step that is not told yet; one of each step, the earliest first. */
+    /**
+     * Of those with a step that is not told yet; one of each step, the earliest first. Of short
+     * faults of one machine or link that are long together, one stands for all.
+     */
     private static List<Obstacle> longest(Map<Obstacle, Long> nanosOf, List<Cause> told) {
-        Map<Cause, Obstacle> byStep = new LinkedHashMap<>();
-        nanosOf.keySet().stream()
-                .filter(one -> nanosOf.get(one) >= Reasons.TOLD_NANOS_MIN)
+        List<Obstacle> untold = nanosOf.keySet().stream()
                 .filter(one -> Chains.addsStep(one.why(), told))
                 .sorted(Comparator.comparing(nanosOf::get, Comparator.reverseOrder()))
-                .forEach(one -> byStep.putIfAbsent(one.why().get(one.why().size() - 1), one));
+                .toList();
+        Map<List<String>, Long> briefly = new LinkedHashMap<>();
+        Map<Cause, Obstacle> byStep = new LinkedHashMap<>();
+        for (Obstacle one : untold) {
+            long nanos = nanosOf.get(one);
+            long before = briefly.getOrDefault(one.voters(), 0L);
+            if (nanos < Reasons.TOLD_NANOS_MIN) {
+                briefly.put(one.voters(), before + nanos);
+            }
+            if (before < Reasons.TOLD_NANOS_MIN && before + nanos >= Reasons.TOLD_NANOS_MIN) {
+                byStep.putIfAbsent(one.why().get(one.why().size() - 1), one);
+            }
+        }
         return byStep.values().stream()
                 .limit(STEPS_MAX)
                 .sorted(Comparator.comparingLong(Obstacle::fromNanos))
                 .toList();
     }
 
-    /** What is in the way at an instant; nothing if a voter hears from a quorum all the same. */
-    private static List<Obstacle> againstQuorum(List<String> voters, List<Obstacle> all, long at) {
-        List<Obstacle> now = all.stream().filter(one -> one.isAt(at)).toList();
-        List<String> out = now.stream()
-                .filter(one -> one.voters().size() == 1)
-                .map(one -> one.voters().get(0))
-                .toList();
-        List<Obstacle> cuts = now.stream()
-                .filter(one -> Collections.disjoint(one.voters(), out))
-                .toList();
-        List<String> there =
-                voters.stream().filter(voter -> !out.contains(voter)).toList();
-        for (String voter : there) {
-            long heard = there.stream()
-                    .filter(peer -> peer.equals(voter)
-                            || cuts.stream()
-                                    .noneMatch(
-                                            cut -> cut.voters().containsAll(List.of(voter, peer))))
-                    .count();
-            if (2 * heard > voters.size()) {
-                return List.of();
-            }
+    /** Those that make a difference; none if a voter hears from a quorum all the same. */
+    private static List<Obstacle> againstQuorum(List<String> voters, List<Obstacle> now) {
+        List<Obstacle> away = now.stream().filter(Obstacle::isOfMachine).toList();
+        List<Obstacle> cuts = now.stream().filter(one -> !one.isOfMachine()).toList();
+        if (!hasQuorum(voters, away)) {
+            return away;
         }
-        // Where too few are there, their links make no difference.
-        boolean areEnough = 2 * there.size() > voters.size();
-        return now.stream()
-                .filter(one -> one.voters().size() == 1 || areEnough && cuts.contains(one))
-                .toList();
+        if (!hasQuorum(voters, cuts)) {
+            return cuts;
+        }
+        List<String> out = away.stream().map(one -> one.voters().get(0)).toList();
+        return hasQuorum(voters, now)
+                ? List.of()
+                : now.stream()
+                        .filter(one -> one.isOfMachine() || Collections.disjoint(one.voters(), out))
+                        .toList();
+    }
+
+    private static boolean hasQuorum(List<String> voters, List<Obstacle> obstacles) {
+        return voters.stream()
+                .mapToLong(voter -> voters.stream()
+                        .filter(peer -> obstacles.stream().noneMatch(one -> one.parts(voter, peer)))
+                        .count())
+                .anyMatch(heard -> 2 * heard > voters.size());
     }
 
     private List<Obstacle> obstacles(LeaseGap gap, List<String> voters) {
@@ -126,6 +154,14 @@ final class QuorumReasons {
                             away.fromNanos(),
                             away.untilNanos(),
                             troubles.withStep(voter, away))));
+            troubles.timeline()
+                    .naming(voter, Subject.ACTOR)
+                    .filter(step -> step.label().contains("replica(" + gap.range() + ")"))
+                    .forEach(step -> all.add(of(
+                            step,
+                            List.of(voter),
+                            Kind.LEADERSHIP,
+                            voter + "'s replica was stuck")));
             for (String peer : voters.subList(i + 1, voters.size())) {
                 troubles.timeline()
                         .between(voter, peer)
@@ -152,16 +188,18 @@ final class QuorumReasons {
 
     private static Obstacle cut(String one, String other, FaultWindow step) {
         String how = step.action().delayNanos() == Action.STOPS ? " was cut" : " was slow";
-        Cause link = new Cause(
-                Kind.NETWORK,
-                step.fromNanos(),
-                "the link between " + one + " and " + other + how + " from "
-                        + Troubles.seconds(step.fromNanos()) + " on");
+        String what = "the link between " + one + " and " + other + how;
+        return of(step, List.of(one, other), Kind.NETWORK, what);
+    }
+
+    private static Obstacle of(FaultWindow step, List<String> voters, Kind kind, String what) {
+        long from = step.fromNanos();
+        Cause own = new Cause(kind, from, what + " from " + Troubles.seconds(from) + " on");
         return new Obstacle(
-                List.of(one, other),
-                step.fromNanos(),
+                voters,
+                from,
                 step.endNanos(Long.MAX_VALUE),
-                List.of(link, FaultWindows.cause(step)));
+                List.of(own, FaultWindows.cause(step)));
     }
 
     /**

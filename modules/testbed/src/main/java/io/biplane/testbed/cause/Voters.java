@@ -75,6 +75,15 @@ public final class Voters {
         return at(range, atNanos).map(Placed::id).orElse("");
     }
 
+    /** The instants within a stretch at which a range got other voters, or one of them moved. */
+    List<Long> changes(String range, long fromNanos, long untilNanos) {
+        return placed.stream()
+                .filter(one -> one.range().equals(range))
+                .map(Placed::atNanos)
+                .filter(at -> fromNanos < at && at < untilNanos)
+                .toList();
+    }
+
     /** Since when those of an instant have been the range's voters. */
     long sinceNanos(String range, long atNanos) {
         return at(range, atNanos).map(Placed::atNanos).orElse(atNanos);

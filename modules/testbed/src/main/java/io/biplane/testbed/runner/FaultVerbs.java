@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
@@ -313,12 +314,14 @@ final class FaultVerbs {
             return;
         }
         int startsBefore = disk.damagedStartCount();
+        Optional<NodeId> owner = node.id();
         lasting.atItsEnd(firing, () -> {
             boolean wasStarted = disk.damagedStartCount() > startsBefore;
             if (!wasStarted && !disk.machine().hasMetDamage()) {
                 unread.accept(
                         node.name() + " was not started on that disk again, and has not read it");
-            } else if (wasStarted && disk.isDamaged() && disk.machine().isReady()) {
+            } else if (owner.equals(disk.machine().id()) && disk.machine().isReady()) {
+                // Behind a wipe it is another node that runs.
                 unread.accept(node.name() + " no longer needed that record when it was started");
             }
         });

@@ -281,8 +281,8 @@ final class VariantOutcome {
     private List<AfterFaults> afterFaults(long endNanos) {
         long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
         return loads.samples().stream()
-                .map(samples ->
-                        AfterFaults.of(scenario, samples, new Samples.Window(healed, endNanos)))
+                .map(samples -> AfterFaults.of(
+                        scenario, samples, loads.errors(), new Samples.Window(healed, endNanos)))
                 .toList();
     }
 

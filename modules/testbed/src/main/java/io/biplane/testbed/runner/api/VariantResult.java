@@ -97,12 +97,29 @@ public record VariantResult(
         /** Our choice: where conflicts fail every other one, so many fail once in a million. */
         private static final int IN_VAIN_MIN = 20;
 
-        /** Of a load, from the end of the last fault to that of the run. */
-        public static AfterFaults of(Scenario scenario, Samples samples, Samples.Window calm) {
+        /** Our choice: one or two may be those of a session that a drain has closed. */
+        private static final int LAST_ERRORS_MIN = 3;
+
+        /** The SQLSTATE of a conflict, which a healthy cluster has, too. */
+        private static final String CONFLICT = "40001";
+
+        /**
+         * How long the clusters of a scenario may take to serve again when their faults are over.
+         */
+        public static long recoveryNanos(Scenario scenario) {
+            return RECOVERY_NANOS + scenario.environment().slackNanos();
+        }
+
+        /**
+         * Of a load, from the end of the last fault to that of the run.
+         *
+         * @param errors of all loads, over the whole run
+         */
+        public static AfterFaults of(
+                Scenario scenario, Samples samples, List<ErrorTotal> errors, Samples.Window calm) {
             LoadSpec load = scenario.load(samples.load()).orElseThrow();
-            long recoveryNanos = RECOVERY_NANOS + scenario.environment().slackNanos();
-            Samples.Window late =
-                    new Samples.Window(calm.fromNanos() + recoveryNanos, calm.untilNanos());
+            Samples.Window late = new Samples.Window(
+                    calm.fromNanos() + recoveryNanos(scenario), calm.untilNanos());
             Samples.Window loaded = new Samples.Window(
                     calm.fromNanos(),
                     Math.min(calm.untilNanos(), load.arrivals().untilNanos()));
@@ -125,7 +142,24 @@ public record VariantResult(
                     true,
                     load.workload().isOwn()
                             ? Optional.empty()
-                            : inVain(samples, calm).or(() -> inVain(samples, late)));
+                            : inVain(samples, calm)
+                                    .or(() -> inVain(samples, late))
+                                    .or(() -> lastErrors(samples, errors, loaded)));
+        }
+
+        /** Some ranges, or some clients, may be served while others never are again. */
+        private static Optional<String> lastErrors(
+                Samples samples, List<ErrorTotal> errors, Samples.Window loaded) {
+            long fromNanos = loaded.untilNanos() - (loaded.untilNanos() - loaded.fromNanos()) / 4;
+            long count = samples.total("", new Samples.Window(fromNanos, loaded.untilNanos()))
+                    .errors();
+            return errors.stream()
+                    .filter(error -> error.load().equals(samples.load())
+                            && error.lastDueAtNanos() >= fromNanos
+                            && Math.min(error.count(), count) >= LAST_ERRORS_MIN
+                            && !error.text().startsWith(CONFLICT))
+                    .findFirst()
+                    .map(error -> samples.load() + " has errors to its end: " + error.text());
         }
 
         private static AfterFaults without(String what) {
@@ -139,7 +173,7 @@ public record VariantResult(
                     .filter(total -> total.ok() == 0 && total.errors() >= IN_VAIN_MIN)
                     .findFirst()
                     .map(total -> "no " + total.operation() + " of " + total.load()
-                            + " is acknowledged any more");
+                            + " is acknowledged after the faults");
         }
     }
 

@@ -6,6 +6,7 @@ import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
 
 import java.util.Comparator;
 import java.util.List;
@@ -19,11 +20,13 @@ public final class Disturbances {
     private final Map<String, TimelineStep> steps = new TreeMap<>();
     private final List<FaultWindow> windows;
     private final List<FaultBudget.Quiet> quiet;
+    private final long recoveryNanos;
 
     /** @param windows what the scenario's steps did, in the order they fired */
     public Disturbances(Scenario scenario, List<FaultWindow> windows) {
         scenario.timeline().forEach(step -> steps.put(step.id(), step));
         this.windows = List.copyOf(windows);
+        this.recoveryNanos = AfterFaults.recoveryNanos(scenario);
         this.quiet = scenario.expectations().budget().quiet();
     }
 
@@ -40,9 +43,17 @@ public final class Disturbances {
     public long overAtNanos(long endNanos) {
         return windows.stream()
                 .filter(window -> window.action().isFault())
-                .mapToLong(window -> whole(window).endNanos(endNanos))
+                .mapToLong(window -> overAtNanos(whole(window), endNanos))
                 .max()
                 .orElse(0);
+    }
+
+    /** Nodes that have had all the time to come back, and have not, are no fault any more. */
+    private long overAtNanos(FaultWindow fault, long endNanos) {
+        long healedNanos = fault.healedNanos().orElse(endNanos);
+        return fault.untilNanos().isEmpty() && endNanos - healedNanos > recoveryNanos
+                ? healedNanos
+                : fault.endNanos(endNanos);
     }
 
     /**
