@@ -252,6 +252,11 @@ final class Fortification {
         s.replication.followSender(m.from(), nowNanos);
         long epoch = isOn() ? s.support.epochSupporting(m.from()) : 0;
         if (epoch != s.supportedEpoch || !s.supportedLeader.is(m.from())) {
+            if (epoch != 0) {
+                // The answer to the same promise, which has ended since, may wait for a write that
+                // has none: it would tell of this one before that is durable.
+                s.outbox.withdraw(new FortifyReply(s.self, m.from(), s.term, epoch));
+            }
             s.supportedLeader = epoch == 0 ? ReplicaId.NONE : m.from();
             s.supportedEpoch = epoch;
             s.hardStateDirty = true;

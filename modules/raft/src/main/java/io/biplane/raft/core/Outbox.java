@@ -84,6 +84,13 @@ final class Outbox {
         }
     }
 
+    /** Takes back all that is equal to a message and has not left yet. */
+    void withdraw(RaftMessage message) {
+        sendable.removeIf(message::equals);
+        held.removeIf(message::equals);
+        outstanding.forEach(write -> write.messages().removeIf(message::equals));
+    }
+
     /** Whether a planted bug lets this message go before the write. */
     private boolean skipsWrite(RaftMessage message) {
         return (state.has(PlantedBug.ACKNOWLEDGE_BEFORE_DURABLE)

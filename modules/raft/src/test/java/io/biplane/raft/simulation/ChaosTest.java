@@ -1,5 +1,6 @@
 package io.biplane.raft.simulation;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -102,5 +103,11 @@ class ChaosTest {
     @ValueSource(longs = 1035)
     void when_seedsHaveFoundSomething_then_itStaysMended(long seed) {
         assertThatCode(() -> Storm.blow(seed)).doesNotThrowAnyException();
+    }
+
+    /** The answer to the first promise left with a write that had none, and told of the second. */
+    @Test
+    void when_aPromiseEndsAndIsMadeAgainDuringAWrite_then_noAnswerLeavesBeforeItIsDurable() {
+        when_leadersAreFortified_then_invariantsHold(5306);
     }
 }
