@@ -501,6 +501,42 @@ class ShrinkTest {
         assertThat(code).as(what + "\n" + mended.out() + mended.err()).isZero();
     }
 
+    /** The first read of a client takes 82 ms here, with or without the pause. */
+    @Test
+    @Tag("slow")
+    void a_client_stays_warm_where_the_bound_is_about_the_guilty_step() throws Exception {
+        shrunk("""
+                scenario: during
+                clusters:
+                  east: { nodes: 3, storage: heap, replicas: { main.kv: { nodes: [n1, n2, n3], lease: n3 } } }
+                network: { between_zones: 20ms }
+                load: { kv: { workload: kv, clients: 3, rate: 10/s, read_percent: 100, keys: 1 } }
+                timeline: [{ at: 3500ms, id: guilty, pause: n2, for: 500ms }]
+                horizon: 5s
+                expect: { during guilty: { kv.max: < 60ms } }
+                """);
+
+        assertThat(folder.resolve("small.yaml")).content().containsPattern("only: \\[\\S+, ");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_remedy_behind_a_failure_goes_and_so_does_a_drain_that_was_over() throws Exception {
+        assertThat(shrunk("""
+                scenario: long before and after
+                clusters: { east: { nodes: 3, storage: heap } }
+                timings: { start: 200ms }
+                load: { kv: { workload: kv, clients: 3, rate: 5/s, keys: 20, timeout: 1s } }
+                timeline:
+                  - { at: 1s, drain: n1 }
+                  - { at: 4s, restart: n1 }
+                  - { at: 10s, pause: all_nodes }
+                  - { at: 25s, resume: all_nodes }
+                horizon: 26s
+                expect: { overall: { kv.errors: 0 } }
+                """)).contains("pause").doesNotContain("drain", "restart", "resume");
+    }
+
     /** With the failed operation alone, nothing would be acknowledged. */
     @Test
     @Tag("slow")

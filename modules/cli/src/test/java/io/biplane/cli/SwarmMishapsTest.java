@@ -274,6 +274,19 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
+    void operations_that_the_end_of_a_run_cuts_off_are_no_errors_to_its_end() throws IOException {
+        String hasty = file(
+                "hasty.yaml",
+                TINY.replace(
+                                "clients: 1, rate: 20/s, keys: 5",
+                                "clients: 12, rate: 100/s, keys: 500")
+                        + "grace: 0s\nnetwork: { clients: 30ms }\n");
+
+        told(0, hasty, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0");
+    }
+
+    @Test
     void what_a_variant_has_broken_stands_when_the_budget_ends_in_the_next() throws IOException {
         String two = file("two.yaml", BROKEN + "compare: { horizon: [1s, 2s] }\n");
         AtomicLong now = new AtomicLong();

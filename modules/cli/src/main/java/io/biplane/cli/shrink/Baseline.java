@@ -307,8 +307,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     }
 
     /**
-     * Of a broken bound, a file without its steps, but for marks and those that the bound's window
-     * hangs on. Empty for other failures.
+     * Of a broken bound, a file without its steps, but for marks and the times of those that the
+     * bound's window hangs on. Empty for other failures.
      */
     Optional<Tree> control(Tree file) {
         if (failure.kind() != FailureClass.Kind.THRESHOLD) {
@@ -321,14 +321,17 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                                         TimelineStep.meant(name, scenario.timeline()).stream())
                                 .map(TimelineStep::id))
                 .toList();
-        return Optional.of(Cuts.keeping(
+        Tree windows = Cuts.keeping(
                 file,
                 Cuts.steps(file).stream()
                         .filter(step -> Forks.markOf(step).isPresent()
                                 || StepIds.written(step)
                                         .filter(needed::contains)
                                         .isPresent())
-                        .toList()));
+                        .toList());
+        return Optional.of(Cuts.withSteps(
+                windows,
+                Cuts.steps(windows).stream().map(Variations::withoutEffect).toList()));
     }
 
     /** Whether another run has the failure, beside whatever else. */

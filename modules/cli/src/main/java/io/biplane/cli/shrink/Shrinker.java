@@ -108,7 +108,7 @@ final class Shrinker {
                     .flatMap(file -> Stream.of(Cuts.until(file, endNanos), file))
                     .toList());
             steps();
-            fixed.addAll(Cuts.ids(best));
+            fixed.addAll(pairings.withoutNeeded(Cuts.ids(best)));
             boldly(best, endNanos);
         } else if (!boldly(named, endNanos) && !named.equals(plain)) {
             boldly(plain, endNanos);

@@ -1,15 +1,18 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.testbed.runner.shrink.Cuts;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Changes of a failing file that are made of several {@link Cuts}, most with a judge. */
 final class Variations {
@@ -48,6 +51,31 @@ final class Variations {
                 .ifPresent(run -> run.fired()
                         .forEach(step -> firedAtNanos.put(step.step(), step.fromNanos())));
         return eachWithoutAStep(Cuts.timed(file, firedAtNanos));
+    }
+
+    /** A step that lasts for a time, as one that takes that time and does nothing. */
+    static Tree withoutEffect(Tree step) {
+        if (Cuts.length(step).isEmpty()) {
+            return step;
+        }
+        List<String> times = Stream.of(
+                        StepKeys.ID,
+                        StepKeys.AT,
+                        StepKeys.WHEN,
+                        StepKeys.AFTER,
+                        StepKeys.WAIT,
+                        StepKeys.FOR)
+                .map(SchemaKey::name)
+                .toList();
+        Tree idle = step;
+        for (String key : step.keys()) {
+            idle = times.contains(key) ? idle : Overlay.without(idle, key);
+        }
+        String slow = MachineFault.SlowCpu.FACTS.word();
+        return Overlay.set(idle, List.of(slow, "node"), Cuts.scalar("all_nodes"), any -> true)
+                .flatMap(all ->
+                        Overlay.set(all, List.of(slow, "factor"), Cuts.scalar("1"), any -> true))
+                .orElseThrow();
     }
 
     /** For each of its steps, the file without that one. */

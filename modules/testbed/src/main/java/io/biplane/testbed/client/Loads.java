@@ -15,6 +15,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.workload.ClientOperation;
@@ -298,6 +299,14 @@ public final class Loads {
     public List<ErrorTotal> errors() {
         return loads.values().stream()
                 .flatMap(load -> load.errors().totals().stream())
+                .toList();
+    }
+
+    /** The {@link ErrorTally#latest} errors of all loads, but those that their own end has made. */
+    public List<ErrorTotal> latestErrors() {
+        return loads.values().stream()
+                .flatMap(load -> load.errors().latest().stream())
+                .filter(error -> !error.text().contains(SqlClient.AT_THE_END))
                 .toList();
     }
 

@@ -46,7 +46,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /** The transaction had no effect and may be run again. Source: PostgreSQL appendix A. */
     private static final String RETRY = "40001";
 
-    private static final String AT_THE_END = "when the load ended";
+    static final String AT_THE_END = "when the load ended";
 
     /** Ends a transaction of which a statement failed; nobody waits for the answer. */
     private static final Step.Statement ROLLBACK =

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +19,9 @@ public final class ErrorTally {
      */
     static final int TEXTS_MAX = 20;
 
+    /** So many of each text are {@link #latest}. */
+    public static final int LATEST_COUNT = 3;
+
     private static final Pattern SQLSTATE = Pattern.compile("[0-9A-Z]{5}(?= |$)");
 
     /** Times, keys and the numbers of nodes, which do not make another error. */
@@ -24,6 +29,7 @@ public final class ErrorTally {
 
     private final String load;
     private final Map<String, ErrorTotal> byShape = new LinkedHashMap<>();
+    private final Map<String, Queue<ErrorTotal>> latest = new LinkedHashMap<>();
 
     /** Of a load that has had none. */
     public ErrorTally(String load) {
@@ -40,7 +46,25 @@ public final class ErrorTally {
             shape = code + " with other texts";
             told = shape;
         }
-        byShape.merge(shape, new ErrorTotal(load, told, 1, dueAtNanos, dueAtNanos), this::sum);
+        ErrorTotal one = new ErrorTotal(load, told, 1, dueAtNanos, dueAtNanos);
+        byShape.merge(shape, one, this::sum);
+        Queue<ErrorTotal> own = latest.computeIfAbsent(
+                shape,
+                first -> new PriorityQueue<>(Comparator.comparingLong(ErrorTotal::lastDueAtNanos)));
+        own.add(one);
+        if (own.size() > LATEST_COUNT) {
+            own.remove();
+        }
+    }
+
+    /** One by one, those of each text that were due last; the latest first. */
+    public List<ErrorTotal> latest() {
+        return latest.values().stream()
+                .flatMap(Queue::stream)
+                .sorted(Comparator.comparingLong(ErrorTotal::lastDueAtNanos)
+                        .thenComparing(ErrorTotal::text)
+                        .reversed())
+                .toList();
     }
 
     private ErrorTotal sum(ErrorTotal before, ErrorTotal next) {

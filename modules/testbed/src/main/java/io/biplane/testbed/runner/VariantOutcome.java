@@ -282,7 +282,10 @@ final class VariantOutcome {
         long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
         return loads.samples().stream()
                 .map(samples -> AfterFaults.of(
-                        scenario, samples, loads.errors(), new Samples.Window(healed, endNanos)))
+                        scenario,
+                        samples,
+                        loads.latestErrors(),
+                        new Samples.Window(healed, endNanos)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
@@ -97,9 +98,6 @@ public record VariantResult(
         /** Our choice: where conflicts fail every other one, so many fail once in a million. */
         private static final int IN_VAIN_MIN = 20;
 
-        /** Our choice: one or two may be those of a session that a drain has closed. */
-        private static final int LAST_ERRORS_MIN = 3;
-
         /** The SQLSTATE of a conflict, which a healthy cluster has, too. */
         private static final String CONFLICT = "40001";
 
@@ -113,7 +111,7 @@ public record VariantResult(
         /**
          * Of a load, from the end of the last fault to that of the run.
          *
-         * @param errors of all loads, over the whole run
+         * @param errors the latest of all loads, one by one
          */
         public static AfterFaults of(
                 Scenario scenario, Samples samples, List<ErrorTotal> errors, Samples.Window calm) {
@@ -151,15 +149,16 @@ public record VariantResult(
         private static Optional<String> lastErrors(
                 Samples samples, List<ErrorTotal> errors, Samples.Window loaded) {
             long fromNanos = loaded.untilNanos() - (loaded.untilNanos() - loaded.fromNanos()) / 4;
-            long count = samples.total("", new Samples.Window(fromNanos, loaded.untilNanos()))
-                    .errors();
-            return errors.stream()
+            List<ErrorTotal> last = errors.stream()
                     .filter(error -> error.load().equals(samples.load())
                             && error.lastDueAtNanos() >= fromNanos
-                            && Math.min(error.count(), count) >= LAST_ERRORS_MIN
                             && !error.text().startsWith(CONFLICT))
-                    .findFirst()
-                    .map(error -> samples.load() + " has errors to its end: " + error.text());
+                    .toList();
+            // One or two may be those of a session that a drain has closed.
+            return last.size() < ErrorTally.LATEST_COUNT
+                    ? Optional.empty()
+                    : Optional.of(samples.load() + " has errors to its end: "
+                            + last.get(0).text());
         }
 
         private static AfterFaults without(String what) {

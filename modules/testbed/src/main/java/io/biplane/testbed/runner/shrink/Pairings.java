@@ -73,10 +73,12 @@ public record Pairings(List<Pair> pairs) {
                 }
             }
         }
+        List<Pair> remedies = List.copyOf(pairs);
         for (int i = 0; i < fired.size(); i++) {
             FaultWindow later = fired.get(i);
             fired.subList(0, i).stream()
-                    .filter(earlier -> prepares(earlier, later, steps))
+                    .filter(earlier -> prepares(earlier, later, steps)
+                            || hasCleared(earlier, later, steps, remedies))
                     .forEach(earlier ->
                             pairs.add(new Pair(later.step(), earlier.step(), earlier.fromNanos())));
         }
@@ -84,9 +86,9 @@ public record Pairings(List<Pair> pairs) {
     }
 
     /**
-     * A drain or a decommission prepares a fault of its node, a join prepares a decommission. A
-     * setting may prepare whatever disturbs, and so may a hand-over to a node that this spares,
-     * unless they are themselves a storm.
+     * A drain prepares the end of its node's process, a join prepares a decommission. A setting may
+     * prepare whatever disturbs, and so may a hand-over to a node that this spares, unless they are
+     * themselves a storm.
      */
     private static boolean prepares(
             FaultWindow earlier, FaultWindow later, Function<String, TimelineStep> steps) {
@@ -102,13 +104,31 @@ public record Pairings(List<Pair> pairs) {
         }
         boolean endsProcess =
                 second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
-        boolean hasCleared = first instanceof AdminVerb.Decommission
-                || first instanceof ProcessVerb.Drain
-                        && later.fromNanos() - earlier.fromNanos()
-                                < before.forNanos().orElse(Long.MAX_VALUE);
         return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
-                || first instanceof ProcessVerb.Drain && endsProcess && !isApart
-                || hasCleared && second.facts().fault() && !isApart;
+                || first instanceof ProcessVerb.Drain && endsProcess && !isApart;
+    }
+
+    /**
+     * Whether a fault meets a node that a drain or a decommission has cleared.
+     *
+     * @param remedies of the run's faults
+     */
+    private static boolean hasCleared(
+            FaultWindow earlier,
+            FaultWindow later,
+            Function<String, TimelineStep> steps,
+            List<Pair> remedies) {
+        TimelineStep before = steps.apply(earlier.step());
+        boolean isClear = before.verb() instanceof AdminVerb.Decommission
+                || before.verb() instanceof ProcessVerb.Drain
+                        && later.fromNanos() - earlier.fromNanos()
+                                < before.forNanos().orElse(Long.MAX_VALUE)
+                        && remedies.stream()
+                                .noneMatch(remedy -> remedy.step().equals(earlier.step())
+                                        && remedy.atNanos() < later.fromNanos());
+        return isClear
+                && steps.apply(later.step()).verb().facts().fault()
+                && !Collections.disjoint(earlier.machines(), later.machines());
     }
 
     /** Whether two statements change the same setting, or the same service. */
@@ -148,6 +168,12 @@ public record Pairings(List<Pair> pairs) {
         return new Pairings(pairs.stream()
                 .filter(pair -> ids.contains(pair.step()) && ids.contains(pair.needed()))
                 .toList());
+    }
+
+    /** Of some steps, by their ids, those that no other of them needs. */
+    public List<String> withoutNeeded(List<String> ids) {
+        List<String> needed = among(ids).pairs.stream().map(Pair::needed).toList();
+        return ids.stream().filter(id -> !needed.contains(id)).toList();
     }
 
     /** Those of a run that ends then. */
