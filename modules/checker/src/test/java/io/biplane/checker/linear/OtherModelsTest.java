@@ -243,6 +243,7 @@ class OtherModelsTest {
             assertThat(bySearch.validity() == Validity.VALID).isEqualTo(example[2]);
         }
         compareAll(400, 30);
+        new OtherModelsTest().a_read_with_one_element_twice_fits_no_set_of_two();
     }
 
     private static void compareAll(int histories, long seed) throws Exception {
