@@ -358,16 +358,10 @@ final class Trial {
 
         /** Else a test whose faults a budget always holds back would find that they do no harm. */
         private void claimFaults(DrivenRun run, String variant) {
-            if (run.scenario().budget().equals(FaultBudget.NONE)) {
-                return;
-            }
-            trace.begun().stream()
-                    .filter(step -> step.verb().facts().fault())
-                    .forEach(step -> claims.add(
+            trace.hasBudgetLetOneBegin(run)
+                    .ifPresent(hasBegun -> claims.add(
                             "the scenario's budget let a fault of the test begin" + with(variant),
-                            run.window(step.id())
-                                    .filter(window -> !window.machines().isEmpty())
-                                    .isPresent()));
+                            hasBegun));
         }
 
         private void lead(DrivenRun run) {

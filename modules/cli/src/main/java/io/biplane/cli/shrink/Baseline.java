@@ -290,7 +290,10 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                 .map(FaultWindow::step);
     }
 
-    /** Whether a bound is broken, which is one on these clusters with these settings. */
+    /**
+     * Whether a bound is broken, which is one on these clusters with these settings; that a load
+     * gets an answer at all is one, too.
+     */
     boolean isOfBound() {
         return failure.kind() == FailureClass.Kind.THRESHOLD
                 || CheckResult.isOfUnansweredLoad(failure.name());

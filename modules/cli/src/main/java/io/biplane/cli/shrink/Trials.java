@@ -62,17 +62,23 @@ final class Trials {
      * @param whole the file that was given
      */
     OptionalInt firstFailing(List<Tree> files, Tree whole) {
-        List<String> texts = files.stream().map(TreeWriter::write).toList();
         return firstFailing(
-                texts,
-                (index, stopped) -> wanted.control(files.get(index))
-                        .map(TreeWriter::write)
-                        .map(control -> !control.equals(texts.get(index))
-                                        && fails(control, stopped).equals(Optional.of(false))
-                                || wanted.control(whole)
-                                        .flatMap(own -> fails(TreeWriter.write(own), stopped))
-                                        .orElse(false))
-                        .orElse(true));
+                files.stream().map(TreeWriter::write).toList(),
+                (index, stopped) -> passesControl(files.get(index), whole, stopped));
+    }
+
+    /** Whether a file that fails holds without its steps, or the whole one does not either. */
+    private boolean passesControl(Tree file, Tree whole, BooleanSupplier stopped) {
+        Optional<String> control = wanted.control(file).map(TreeWriter::write);
+        if (control.isEmpty()) {
+            return true;
+        }
+        boolean hasSteps = !control.get().equals(TreeWriter.write(file));
+        if (hasSteps && fails(control.get(), stopped).equals(Optional.of(false))) {
+            return true;
+        }
+        return fails(TreeWriter.write(wanted.control(whole).orElseThrow()), stopped)
+                .orElse(false);
     }
 
     /** Empty if it was stopped. One that cannot happen does not fail. */

@@ -3,9 +3,9 @@ package io.biplane.junit.shrink;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
-import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
@@ -154,7 +154,7 @@ public record Part(
     }
 
     private static String idOf(Tree step) {
-        return ((Tree.Scalar) step.at(StepKeys.ID.name()).orElseThrow()).text();
+        return StepIds.written(step).orElseThrow();
     }
 
     private static Tree withMore(Tree file, List<Tree> steps) {

@@ -1,6 +1,8 @@
 package io.biplane.junit.shrink;
 
+import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.runner.driven.DrivenRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +136,22 @@ public final class TestTrace {
     /** In the order they began. */
     public List<TimelineStep> begun() {
         return List.copyOf(begun);
+    }
+
+    /**
+     * Whether the scenario's budget has let one of the test's faults begin so far; empty without a
+     * budget, or without a fault.
+     */
+    public Optional<Boolean> hasBudgetLetOneBegin(DrivenRun run) {
+        if (run.scenario().budget().equals(FaultBudget.NONE)) {
+            return Optional.empty();
+        }
+        return begun.stream()
+                .filter(step -> step.verb().facts().fault())
+                .map(step -> run.window(step.id())
+                        .filter(window -> !window.machines().isEmpty())
+                        .isPresent())
+                .reduce(Boolean::logicalOr);
     }
 
     /** The test reads what clients got: without their operations it would be another test. */

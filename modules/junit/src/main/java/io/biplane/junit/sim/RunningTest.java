@@ -11,7 +11,6 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.runner.driven.DrivenRun;
@@ -233,16 +232,11 @@ public final class RunningTest {
                     "a fault had begun when the test asked what clients got",
                     faultsBeganAtNanos().findAny().isPresent());
         }
-        if (!run().scenario().budget().equals(FaultBudget.NONE)) {
-            trace.begun().stream()
-                    .filter(step -> step.verb().facts().fault())
-                    .forEach(step -> claims.add(
-                            "the scenario's budget had let a fault of the test begin when it asked"
-                                    + " what clients got",
-                            run().window(step.id())
-                                    .filter(window -> !window.machines().isEmpty())
-                                    .isPresent()));
-        }
+        trace.hasBudgetLetOneBegin(run())
+                .ifPresent(hasBegun -> claims.add(
+                        "the scenario's budget had let a fault of the test begin when it asked"
+                                + " what clients got",
+                        hasBegun));
         run().scenario()
                 .environment()
                 .fork()

@@ -178,10 +178,14 @@ record FaultWindows(List<FaultWindow> steps) {
     Optional<Cause> stuck(String host, String range, long from, long until, long nanosMin) {
         Stream<FaultWindow> stalls = naming(host, Subject.ACTOR)
                 .filter(step -> !stallsServers(step))
-                .filter(step -> !step.label().contains("replica(")
-                        || step.label().contains("replica(" + range + ")"))
+                .filter(step -> !step.label().contains("replica(") || stallsReplica(step, range))
                 .filter(step -> nanosWithin(step, from, until) >= nanosMin);
         return longest(stalls, from, until).map(FaultWindows::cause);
+    }
+
+    /** Whether a step that keeps an actor stuck names the replica of that range. */
+    static boolean stallsReplica(FaultWindow step, String range) {
+        return step.label().contains("replica(" + range + ")");
     }
 
     /** Whether an actor of the SQL servers is stuck, which no replica and no lease needs. */

@@ -156,8 +156,8 @@ final class QuorumReasons {
                             troubles.withStep(voter, away))));
             troubles.timeline()
                     .naming(voter, Subject.ACTOR)
-                    .filter(step -> step.label().contains("replica(" + gap.range() + ")"))
-                    .forEach(step -> all.add(of(
+                    .filter(step -> FaultWindows.stallsReplica(step, gap.range()))
+                    .forEach(step -> all.add(ofStep(
                             step,
                             List.of(voter),
                             Kind.LEADERSHIP,
@@ -189,10 +189,10 @@ final class QuorumReasons {
     private static Obstacle cut(String one, String other, FaultWindow step) {
         String how = step.action().delayNanos() == Action.STOPS ? " was cut" : " was slow";
         String what = "the link between " + one + " and " + other + how;
-        return of(step, List.of(one, other), Kind.NETWORK, what);
+        return ofStep(step, List.of(one, other), Kind.NETWORK, what);
     }
 
-    private static Obstacle of(FaultWindow step, List<String> voters, Kind kind, String what) {
+    private static Obstacle ofStep(FaultWindow step, List<String> voters, Kind kind, String what) {
         long from = step.fromNanos();
         Cause own = new Cause(kind, from, what + " from " + Troubles.seconds(from) + " on");
         return new Obstacle(

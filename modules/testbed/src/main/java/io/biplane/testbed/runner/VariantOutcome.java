@@ -15,6 +15,7 @@ import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.observe.RunRecorder;
+import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.OperationTotal;
@@ -280,12 +281,10 @@ final class VariantOutcome {
 
     private List<AfterFaults> afterFaults(long endNanos) {
         long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
+        List<ErrorTotal> latest = loads.latestErrors();
         return loads.samples().stream()
                 .map(samples -> AfterFaults.of(
-                        scenario,
-                        samples,
-                        loads.latestErrors(),
-                        new Samples.Window(healed, endNanos)))
+                        scenario, samples, latest, new Samples.Window(healed, endNanos)))
                 .toList();
     }
 

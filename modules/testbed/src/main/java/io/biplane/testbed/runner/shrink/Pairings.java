@@ -54,13 +54,14 @@ public record Pairings(List<Pair> pairs) {
             FaultWindow fault = fired.get(i);
             TimelineStep step = steps.apply(fault.step());
             List<String> left = new ArrayList<>(fault.machines());
+            Optional<String> changed = step.disturbs() ? Optional.empty() : changedBy(step.verb());
             for (FaultWindow later : fired.subList(i + 1, fired.size())) {
                 Verb verb = steps.apply(later.step()).verb();
                 boolean isInForce = step.verb().facts().fault()
                         && later.fromNanos() - fault.fromNanos()
                                 < step.forNanos().orElse(Long.MAX_VALUE);
                 boolean isHealed = verb instanceof Remedy.Heal heal && heals(heal, step);
-                boolean isUndone = !step.disturbs() && undoes(verb, step.verb());
+                boolean isUndone = changed.isPresent() && changed.equals(changedBy(verb));
                 if (isUndone
                         || isInForce
                                 && (isHealed
@@ -131,11 +132,7 @@ public record Pairings(List<Pair> pairs) {
                 && !Collections.disjoint(earlier.machines(), later.machines());
     }
 
-    /** Whether two statements change the same setting, or the same service. */
-    private static boolean undoes(Verb later, Verb earlier) {
-        return changedBy(earlier).isPresent() && changedBy(earlier).equals(changedBy(later));
-    }
-
+    /** The setting or the service that a statement changes; the next to change it undoes that. */
     private static Optional<String> changedBy(Verb verb) {
         if (verb instanceof AdminVerb.SetSetting set) {
             return Optional.of(set.virtualCluster() + " " + set.setting());

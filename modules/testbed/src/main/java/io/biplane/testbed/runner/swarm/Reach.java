@@ -61,7 +61,7 @@ public record Reach(
     public enum Recovery {
         /**
          * A load had operations due and none acknowledged, or none of one kind, or some unanswered
-         * long after, or it ends amid an outage.
+         * long after, or errors to its end, or it ends amid an outage.
          */
         NOT_SERVED,
         /** The last fault lasted to the end, or no operation was due after it. */
