@@ -184,7 +184,7 @@ public final class Explainer {
                     "operations were refused: " + witness.error());
             return Chains.inTurn(
                     List.of(refused),
-                    reasons.refusing(witness.operation().load(), silence.fromNanos()));
+                    reasons.refusing(witness.operation().load(), silence.fromNanos(), witness.error()));
         }
         boolean isBacklog = chain.size() > 1 && chain.get(0).kind() == Cause.Kind.BACKLOG;
         return isBacklog ? chain.subList(1, chain.size()) : chain;

@@ -1,5 +1,7 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.settings.registry.SettingNames;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
@@ -31,6 +33,12 @@ record FaultWindows(List<FaultWindow> steps) {
     private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
 
     private static final Pattern OF_VIRTUAL_CLUSTER = Pattern.compile("virtual-clusters/([^/]+)");
+
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
+
+    /** Verbs that name a node for some time, and end no process and no server there. */
+    private static final List<String> END_NOTHING =
+            List.of("add_node", "decommission", "hostile_client", "abandon_transaction");
 
     private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
 
@@ -86,16 +94,46 @@ record FaultWindows(List<FaultWindow> steps) {
                 .map(FaultWindows::cause);
     }
 
-    /** The statements in a virtual cluster that began within a stretch, and do more than read. */
-    List<Cause> changes(String virtualCluster, long from, long until) {
-        return steps.stream()
+    /**
+     * The statements in a virtual cluster that began within a stretch, and do more than read; if
+     * some name what an error quotes, those alone.
+     */
+    List<Cause> changes(String virtualCluster, long from, long until, String error) {
+        List<FaultWindow> all = steps.stream()
                 .filter(step -> step.action().subject() == Subject.VIRTUAL_CLUSTER
                         && step.label().contains(" in " + virtualCluster + ": ")
                         && !step.onlyReads()
                         && from <= step.fromNanos()
                         && step.fromNanos() <= until)
-                .map(FaultWindows::cause)
                 .toList();
+        List<FaultWindow> naming =
+                all.stream().filter(step -> namesQuoted(step, error)).toList();
+        return (naming.isEmpty() ? all : naming)
+                .stream().map(FaultWindows::cause).toList();
+    }
+
+    private static boolean namesQuoted(FaultWindow statement, String error) {
+        String text = statement.label().substring(statement.label().indexOf(": "));
+        return QUOTED.matcher(error)
+                .results()
+                .map(name -> Pattern.compile("(?i)\\b" + Pattern.quote(name.group(1)) + "\\b"))
+                .anyMatch(name -> name.matcher(text).find());
+    }
+
+    /** What has held a snapshot up: a step on its way, or else the last that set their rate. */
+    Optional<Cause> slowing(Snapshots.Transfer snapshot) {
+        String cluster = SimClusters.beside(snapshot.sender(), "system");
+        return gravest(
+                        between(snapshot.sender(), snapshot.receiver()),
+                        snapshot.fromNanos(),
+                        snapshot.untilNanos())
+                .or(() -> steps.stream()
+                        .filter(step -> step.label().contains(SettingNames.SNAPSHOT_RATE)
+                                && step.label().contains(" in " + cluster)
+                                && !step.onlyReads()
+                                && step.fromNanos() <= snapshot.fromNanos())
+                        .max(Comparator.comparingLong(FaultWindow::fromNanos)))
+                .map(FaultWindows::cause);
     }
 
     Stream<FaultWindow> between(String one, String other) {
@@ -109,6 +147,44 @@ record FaultWindows(List<FaultWindow> steps) {
                         ? ofClock(host, from, until).gravest()
                         : gravest(naming(host, subject), from, until))
                 .map(FaultWindows::cause);
+    }
+
+    /** The step in force at an instant that names a machine and can do such a thing to it. */
+    Optional<Cause> bringingAbout(Kind kind, String host, long at) {
+        boolean isEnd = kind == Kind.PROCESS_DOWN || kind == Kind.SERVICE;
+        FaultWindows able = new FaultWindows(steps.stream()
+                .filter(step -> !isEnd || !END_NOTHING.contains(step.action().verb()))
+                .toList());
+        return subjects(kind).stream()
+                .flatMap(subject -> able.last(host, at, at, subject).stream())
+                .findFirst();
+    }
+
+    /** What a step acts on that brings such a cause about, the likeliest first. */
+    static List<Subject> subjects(Kind kind) {
+        return switch (kind) {
+            case PROCESS_DOWN, SERVICE, SESSION, QUORUM -> List.of(Subject.NODE);
+            case PAUSE, PROCESSOR -> List.of(Subject.PROCESSOR);
+            case NETWORK ->
+                List.of(
+                        Subject.LINK,
+                        Subject.LATENCY,
+                        Subject.NODE,
+                        Subject.PROCESSOR,
+                        Subject.ACTOR);
+            case CLOCK -> List.of(Subject.CLOCK);
+            case DISK -> List.of(Subject.DISK);
+            case LEASE, LEADERSHIP, LATCH, FLOW, DESCRIPTOR_LEASE, BACKLOG, REFUSAL, STEP ->
+                List.of(
+                        Subject.PROCESSOR,
+                        Subject.ACTOR,
+                        Subject.LINK,
+                        Subject.LATENCY,
+                        Subject.DISK,
+                        Subject.NODE,
+                        Subject.CLOCK,
+                        Subject.RANGE);
+        };
     }
 
     ClockSteps ofClock(String host, long from, long until) {

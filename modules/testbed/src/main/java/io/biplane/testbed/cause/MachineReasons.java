@@ -314,11 +314,21 @@ final class MachineReasons {
 
     /** What keeps a follower from answering for as long as a write waits. */
     private List<Cause> keeping(String follower, Step step) {
-        return troubles.graveCondition(follower, step, Kind.DISK)
+        long from = step.fromNanos();
+        String rangeId = troubles.voters().idOf(step.about(), from);
+        return troubles.facts()
+                .wiped(follower, troubles.voters().sinceNanos(step.about(), from), from)
+                .or(() -> troubles.graveCondition(follower, step, Kind.DISK))
                 .map(found -> troubles.withStep(follower, found))
                 .or(() -> troubles.loss(step.host(), follower, step.fromNanos(), step.untilNanos())
                         .filter(troubles::isCut)
                         .map(lost -> lostBetween(lost, step.host())))
+                .or(() -> troubles.facts()
+                        .snapshots()
+                        .to(follower, rangeId, from, step.untilNanos())
+                        .filter(one -> one.nanosWithin(from, step.untilNanos()) >= step.nanos() / 2)
+                        .findFirst()
+                        .map(troubles::withStep))
                 .or(() -> holdingUp(step.host(), follower, step).map(List::of))
                 .orElse(List.of());
     }

@@ -82,7 +82,8 @@ final class QuorumReasons {
         List<Cause> more = longest(nanosOf, told).stream()
                 .flatMap(one -> one.why().stream())
                 .toList();
-        if (more.isEmpty() || told.stream().anyMatch(cause -> cause.kind() == Kind.QUORUM)) {
+        if (more.isEmpty()
+                || Chains.inTurn(told, more).stream().anyMatch(cause -> cause.kind() == Kind.QUORUM)) {
             return more;
         }
         long from = Math.max(gap.fromNanos(), more.get(0).atNanos());
@@ -97,7 +98,7 @@ final class QuorumReasons {
      */
     private static List<Obstacle> longest(Map<Obstacle, Long> nanosOf, List<Cause> told) {
         List<Obstacle> untold = nanosOf.keySet().stream()
-                .filter(one -> Chains.addsStep(one.why(), told))
+                .filter(one -> Chains.addsStep(one.why(), told) || isOfSnapshot(one))
                 .sorted(Comparator.comparing(nanosOf::get, Comparator.reverseOrder()))
                 .toList();
         Map<List<String>, Long> briefly = new LinkedHashMap<>();
@@ -116,6 +117,11 @@ final class QuorumReasons {
                 .limit(STEPS_MAX)
                 .sorted(Comparator.comparingLong(Obstacle::fromNanos))
                 .toList();
+    }
+
+    /** A large one takes long with no step to blame. */
+    private static boolean isOfSnapshot(Obstacle one) {
+        return one.why().get(0).kind() == Kind.QUORUM;
     }
 
     /** Those that make a difference; none if a voter hears from a quorum all the same. */
@@ -146,6 +152,7 @@ final class QuorumReasons {
 
     private List<Obstacle> obstacles(LeaseGap gap, List<String> voters) {
         List<Obstacle> all = new ArrayList<>();
+        String rangeId = troubles.voters().idOf(gap.range(), gap.fromNanos());
         for (int i = 0; i < voters.size(); i++) {
             String voter = voters.get(i);
             absences(voter, gap)
@@ -154,6 +161,15 @@ final class QuorumReasons {
                             away.fromNanos(),
                             away.untilNanos(),
                             troubles.withStep(voter, away))));
+            // It may vote, but no lease is committed by it.
+            troubles.facts()
+                    .snapshots()
+                    .to(voter, rangeId, gap.fromNanos(), gap.untilNanos())
+                    .forEach(snapshot -> all.add(new Obstacle(
+                            List.of(voter),
+                            snapshot.fromNanos(),
+                            snapshot.untilNanos(),
+                            troubles.withStep(snapshot))));
             troubles.timeline()
                     .naming(voter, Subject.ACTOR)
                     .filter(step -> FaultWindows.stallsReplica(step, gap.range()))
@@ -183,6 +199,10 @@ final class QuorumReasons {
                         .stream(),
                 troubles.conditions(voter, gap.fromNanos(), gap.untilNanos()).stream()
                         .filter(found -> found.kind() == Kind.PAUSE || found.kind() == Kind.DISK)
+                        // What befalls the machine behind a wipe befalls another node.
+                        .filter(found -> troubles.facts()
+                                .wiped(voter, placedNanos, found.fromNanos())
+                                .isEmpty())
                         .filter(found -> troubles.delayNanos(found) >= LapseReasons.RENEWAL_NANOS));
     }
 

@@ -52,6 +52,10 @@ public final class RunFacts {
     /** Machine and virtual cluster of each server that was last stopped by no drain. */
     private final Set<String> stoppedServers = new TreeSet<>();
 
+    /** Machine and instant of each server that a drain has stopped. */
+    private final Set<String> drainedServers = new TreeSet<>();
+
+    private final Snapshots snapshots = new Snapshots();
     private final List<Told> told = new ArrayList<>();
     /** Since the run's zero. */
     private final List<BuggifyFiring> firings = new ArrayList<>();
@@ -89,7 +93,9 @@ public final class RunFacts {
             miss(atNanos, host, crashed.name(), Kind.PROCESS_DOWN, "lost its SQL server of ");
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             miss(atNanos, host, stopped.name(), Kind.SERVICE, STOPPED);
-            if (!draining.contains(host)) {
+            if (draining.contains(host)) {
+                drainedServers.add(host + " " + atNanos);
+            } else {
                 stoppedServers.add(host + " " + stopped.name());
             }
         } else if (change instanceof NodeChange.NodeDrainEntered) {
@@ -123,6 +129,8 @@ public final class RunFacts {
             endings.put(host, new Ending(Kind.CLOCK, Optional.empty()));
         } else if (change instanceof NodeChange.EndedOverDisk over) {
             endings.put(host, new Ending(Kind.DISK, over.damaged()));
+        } else {
+            snapshots.change(atNanos, host, change);
         }
     }
 
@@ -207,6 +215,7 @@ public final class RunFacts {
         }
         begin(atNanos, host, "process", Kind.PROCESS_DOWN, text);
         processEnds.computeIfAbsent(host, first -> new TreeSet<>()).add(atNanos);
+        snapshots.processEnded(atNanos, host);
     }
 
     private void begin(long atNanos, String host, String topic, Kind kind, String text) {
@@ -250,6 +259,15 @@ public final class RunFacts {
     boolean hasClockRefusal(String host, long from, long until) {
         Long first = refusals.getOrDefault(host, new TreeSet<>()).ceiling(from);
         return first != null && first <= until;
+    }
+
+    /** Whether a SQL server that stopped on a machine at an instant did so amid a drain. */
+    boolean wasDrained(String host, long atNanos) {
+        return drainedServers.contains(host + " " + atNanos);
+    }
+
+    Snapshots snapshots() {
+        return snapshots;
     }
 
     /** Over what a machine's process ended itself at an instant, if it did: its clock or disk. */
@@ -319,6 +337,14 @@ public final class RunFacts {
         return untilStarted(host, Math.min(from, wiped), wiped)
                 .map(down -> down.untilNanos() > wiped ? down.until(Long.MAX_VALUE) : down)
                 .toList();
+    }
+
+    /** Why a replica that a machine has had since an instant is gone by another, if it is wiped. */
+    Optional<Trouble> wiped(String host, long placedNanos, long byNanos) {
+        return Optional.ofNullable(wipes.getOrDefault(host, new TreeSet<>()).ceiling(placedNanos))
+                .filter(at -> at <= byNanos)
+                .flatMap(at -> withoutReplica(host, placedNanos, byNanos, byNanos).stream()
+                        .findFirst());
     }
 
     /** As {@link #withoutProcess}, and while the next process starts. */

@@ -126,7 +126,7 @@ public record Troubles(
                                 timeline()
                                         .naming(
                                                 found.host(),
-                                                subjects(found.kind()).get(0)),
+                                                FaultWindows.subjects(found.kind()).get(0)),
                                 found.fromNanos(),
                                 found.fromNanos())
                         .map(step -> step.action().delayNanos())
@@ -396,14 +396,12 @@ public record Troubles(
         facts.damageFound(host, at)
                 .filter(store -> kind == Kind.DISK)
                 .flatMap(store -> timeline().damage(host, store, at))
-                .or(() -> subjects(kind).stream()
-                        .flatMap(subject -> (subject == Subject.VIRTUAL_CLUSTER
-                                        ? timeline().statement(at, server)
-                                        : timeline().last(host, at, at, subject))
-                                .stream())
-                        .findFirst())
+                .or(() -> kind == Kind.SERVICE && !facts.wasDrained(host, at)
+                        ? timeline().statement(at, server)
+                        : Optional.empty())
+                .or(() -> timeline().bringingAbout(kind, host, at))
                 .or(() -> kind == Kind.DISK || kind == Kind.NETWORK
-                        ? timeline().lingering(host, subjects(kind).get(0), at)
+                        ? timeline().lingering(host, FaultWindows.subjects(kind).get(0), at)
                         : Optional.empty())
                 .ifPresent(chain::add);
         return chain;
@@ -417,6 +415,16 @@ public record Troubles(
                 found.server());
     }
 
+    /** That a replica waited for a snapshot, and the step that held it up. */
+    List<Cause> withStep(Snapshots.Transfer snapshot) {
+        long from = snapshot.fromNanos();
+        String text = snapshot.receiver() + " waited for a snapshot from " + seconds(from) + " on";
+        return Stream.concat(
+                        Stream.of(new Cause(Kind.QUORUM, from, text)),
+                        timeline().slowing(snapshot).stream())
+                .toList();
+    }
+
     /** Of two machines between which something was lost, a step may name either. */
     List<Cause> withStep(Cause cause, String host, Losses.Stretch lost) {
         Optional<FaultWindow> own = timeline().stepOf(lost);
@@ -427,34 +435,6 @@ public record Troubles(
         return chain.size() > 1
                 ? chain
                 : withStep(cause, lost.from().equals(host) ? lost.to() : lost.from());
-    }
-
-    /** What a step acts on that brings such a cause about, the likeliest first. */
-    private static List<Subject> subjects(Kind kind) {
-        return switch (kind) {
-            case PROCESS_DOWN, SESSION, QUORUM -> List.of(Subject.NODE);
-            case SERVICE -> List.of(Subject.VIRTUAL_CLUSTER, Subject.NODE);
-            case PAUSE, PROCESSOR -> List.of(Subject.PROCESSOR);
-            case NETWORK ->
-                List.of(
-                        Subject.LINK,
-                        Subject.LATENCY,
-                        Subject.NODE,
-                        Subject.PROCESSOR,
-                        Subject.ACTOR);
-            case CLOCK -> List.of(Subject.CLOCK);
-            case DISK -> List.of(Subject.DISK);
-            case LEASE, LEADERSHIP, LATCH, FLOW, DESCRIPTOR_LEASE, BACKLOG, REFUSAL, STEP ->
-                List.of(
-                        Subject.PROCESSOR,
-                        Subject.ACTOR,
-                        Subject.LINK,
-                        Subject.LATENCY,
-                        Subject.DISK,
-                        Subject.NODE,
-                        Subject.CLOCK,
-                        Subject.RANGE);
-        };
     }
 
     /**

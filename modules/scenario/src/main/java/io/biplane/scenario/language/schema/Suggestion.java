@@ -15,7 +15,23 @@ public final class Suggestion {
      */
     private static final Map<String, String> ALIASES = aliases();
 
+    /** Words that are spelt nearly like their opposite, and what does that here, if anything. */
+    private static final Map<String, String> OPPOSITES = opposites();
+
     private Suggestion() {}
+
+    private static Map<String, String> opposites() {
+        Map<String, String> opposites = new LinkedHashMap<>();
+        opposites.put("unpause", "resume");
+        opposites.put("undrain", "restart");
+        opposites.put("power_on", "restart");
+        opposites.put("unpartition", "heal");
+        opposites.put("unisolate", "heal");
+        opposites.put("unpause_clients", "heal");
+        opposites.put("unstall_actor", "heal");
+        opposites.put("recommission", "");
+        return opposites;
+    }
 
     private static Map<String, String> aliases() {
         Map<String, String> aliases = new LinkedHashMap<>();
@@ -61,6 +77,9 @@ public final class Suggestion {
      */
     public static Optional<String> nearest(String typed, Collection<String> known) {
         String word = typed.replace('-', '_').toLowerCase(Locale.ROOT);
+        if (OPPOSITES.containsKey(word)) {
+            return firstKnown(OPPOSITES.get(word), known);
+        }
         Optional<String> near = closest(word, known, 1);
         if (near.isPresent()) {
             return near;
