@@ -14,3 +14,5 @@ timeline:
     crash: { node: n1 }
   - in: 40s
     drain: { node: n1, shutdwn: true }
+  - { at: 41s, unpause: n1 }
+  - { at: 42s, recommission: n1 }

@@ -338,6 +338,7 @@ class ShrinkTest {
     @ValueSource(
             strings = {
                 "expect: { always: [not linearizable(kv)] }",
+                "warmup: 0s\nexpect: { overall: { kv.availability: < 10% } }",
                 "strict: true\ntimeline: [{ when: dead(n1), mark: m }]"
             })
     void what_did_not_happen_is_not_shrunk_to_nothing(String end) throws Exception {
@@ -371,6 +372,23 @@ class ShrinkTest {
                 timeline: [{ at: 1s, sql: { statement: SHOW CLUSTER SETTING kv.rangefeed.enabled, rows: [no] } }]
                 horizon: 2s
                 """)).doesNotContain("load:");
+    }
+
+    /** Without its keys and steps, any cluster would show something else. */
+    @Test
+    @Tag("slow")
+    void a_demand_of_what_the_cluster_says_of_itself_keeps_the_cluster() throws Exception {
+        assertThat(shrunk("""
+                scenario: one virtual cluster too many
+                clusters: { east: { nodes: 1, storage: heap, virtual_clusters: { main: {}, other: {} } } }
+                timeline:
+                  - { at: 1s, id: culprit, sql: CREATE VIRTUAL CLUSTER extra }
+                  - at: 2s
+                    sql:
+                      statement: SHOW VIRTUAL CLUSTERS
+                      rows: [[1, system, ready, shared], [3, main, ready, shared], [4, other, ready, shared]]
+                horizon: 3s
+                """)).contains("id: culprit", "other: {}");
     }
 
     /** Alone, the last step is refused by no cluster. */

@@ -61,7 +61,7 @@ final class Course implements RunObserver {
             @Override
             public void onQueued(Trace.Mailboxed actor, Object message) {
                 if (!isOver()) {
-                    recent.add(simulation.nowNanos(), simulation.eventCount(), actor, message);
+                    recent.add(simulation.causes().now(), actor, message);
                 }
             }
         });
@@ -77,7 +77,13 @@ final class Course implements RunObserver {
     }
 
     private void read(TraceEvent event, Simulation simulation) {
-        recent.add(new Seen(count, simulation.eventCount(), event));
+        Seen seen = new Seen(count, simulation.eventCount(), simulation.causes().now(), event);
+        recent.add(seen);
+        // A packet is the cause of its own arrival alone: its link sees to that.
+        if (seen.isImpulse()
+                || event instanceof TraceEvent.PacketVerdict packet && packet.arrives()) {
+            simulation.causes().now(seen.id());
+        }
         int place = (int) (count % Meeting.STRETCH);
         // The digest of another scenario may differ before any event does, by how its machines are
         // made.

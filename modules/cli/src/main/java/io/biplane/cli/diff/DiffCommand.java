@@ -103,14 +103,26 @@ public final class DiffCommand implements Callable<Integer> {
                     .flatMap(ReplayLine::interruption)
                     .ifPresent(words -> environment.tell(side.name() + " " + words));
         }
-        List<Parting> partings = isKnown
-                ? List.of()
-                : partings(
-                        pairs(one, another),
-                        new Comparer(environment, buildId),
-                        !scenarios.isEmpty());
+        List<List<Variant>> pairs = isKnown ? List.of() : pairs(one, another);
+        List<Parting> partings =
+                partings(pairs, new Comparer(environment, buildId), !scenarios.isEmpty());
         print(partings, scenarios);
+        if (!isKnown) {
+            tellUnpaired(one, pairs, 0);
+            tellUnpaired(another, pairs, 1);
+        }
         return partings.isEmpty() ? ExitCode.OK : ExitCode.BROKEN;
+    }
+
+    /** @param place of the side in each pair */
+    private void tellUnpaired(Side side, List<List<Variant>> pairs, int place)
+            throws InvalidScenario {
+        List<String> left = new ArrayList<>(labels(variants(side)));
+        pairs.forEach(pair -> left.remove(label(pair.get(place))));
+        if (!left.isEmpty()) {
+            environment.tell("not compared, as only " + side.name() + " has it: "
+                    + String.join("; ", left));
+        }
     }
 
     /** Digests say it already: this very build recorded both. */

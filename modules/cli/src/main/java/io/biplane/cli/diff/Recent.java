@@ -24,23 +24,15 @@ final class Recent {
 
     private final ArrayDeque<Seen> events = new ArrayDeque<>();
     private final ArrayDeque<Seen.Queued> queued = new ArrayDeque<>();
-    /** The latest event that made a host do something. */
-    private Optional<Seen> impulse = Optional.empty();
 
     void add(Seen seen) {
         keep(events, seen);
-        if (seen.isImpulse()) {
-            impulse = Optional.of(seen);
-        }
     }
 
-    /** A message was put into a mailbox in a step of the simulation. */
-    void add(long atNanos, long step, Trace.Mailboxed actor, Object message) {
-        // What the runner sends between two steps has the number of the last, wherever that was.
-        Optional<Seen> reason =
-                impulse.filter(seen -> seen.step() == step && seen.mayReach(actor.hostName()));
+    /** A message was put into a mailbox because of the event with that id. */
+    void add(long cause, Trace.Mailboxed actor, Object message) {
         long behind = events.isEmpty() ? 0 : events.getLast().number() + 1;
-        keep(queued, new Seen.Queued(behind, atNanos, reason, actor, message));
+        keep(queued, new Seen.Queued(behind, cause, actor, message));
     }
 
     private static <T> void keep(ArrayDeque<T> latest, T one) {
@@ -64,29 +56,13 @@ final class Recent {
     Optional<Seen> causeOf(Seen effect) {
         if (effect.event() instanceof TraceEvent.Delivery delivery) {
             return latestOf(queued, message -> message.leadsTo(effect, delivery))
-                    .flatMap(message ->
-                            message.impulse().or(() -> packetOf(message, effect.number())));
+                    .flatMap(message -> withId(message.cause()));
         }
-        if (effect.isImpulse()) {
-            return Optional.empty();
-        }
-        // What a task sends leaves when its time on the processor is over, in a later step.
-        return latestOf(
-                events,
-                seen -> seen.number() < effect.number()
-                        && seen.isImpulse()
-                        && (seen.step() == effect.step()
-                                || seen.event().host().equals(effect.event().host())));
+        return effect.isImpulse() ? Optional.empty() : withId(effect.cause());
     }
 
-    /** The packet with whose arrival a message was put into a mailbox. */
-    private Optional<Seen> packetOf(Seen.Queued message, long before) {
-        return latestOf(
-                events,
-                seen -> seen.number() < before
-                        && seen.event() instanceof TraceEvent.PacketVerdict packet
-                        && packet.arrivesAtNanos() == message.atNanos()
-                        && packet.to().equals(message.actor().hostName()));
+    private Optional<Seen> withId(long id) {
+        return latestOf(events, seen -> seen.id() == id);
     }
 
     private static <T> Optional<T> latestOf(ArrayDeque<T> latest, Predicate<T> wanted) {
@@ -115,14 +91,15 @@ final class Recent {
             }
             before = seen;
         }
+        Map<Long, Seen> blanks = new TreeMap<>();
+        events.stream().filter(Seen::isBlank).forEach(blank -> blanks.put(blank.id(), blank));
         for (Seen.Queued sent : queued) {
-            sent.impulse()
-                    .filter(Seen::isBlank)
-                    .ifPresent(blank -> effects.computeIfAbsent(
-                            blank.number(),
-                            number ->
-                                    sent.actor().hostName() + " " + sent.actor().actorPath() + " "
-                                            + MessageText.of(sent.message())));
+            if (blanks.containsKey(sent.cause())) {
+                effects.computeIfAbsent(
+                        blanks.get(sent.cause()).number(),
+                        number -> sent.actor().hostName() + " " + sent.actor().actorPath() + " "
+                                + MessageText.of(sent.message()));
+            }
         }
         return effects;
     }

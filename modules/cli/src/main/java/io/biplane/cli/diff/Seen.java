@@ -1,5 +1,6 @@
 package io.biplane.cli.diff;
 
+import io.biplane.kernel.trace.Causes;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 
@@ -11,8 +12,15 @@ import java.util.Optional;
  * @param number events before it
  * @param step tasks and events that the simulation had carried out by then; several events may
  *     happen in one. {@code biplane replay --step} shows it
+ * @param cause the {@link #id} of what was carried out when it happened; {@link Causes#NONE} if
+ *     that is no event
  */
-record Seen(long number, long step, TraceEvent event) {
+record Seen(long number, long step, long cause, TraceEvent event) {
+    /** What it is known by as a cause. */
+    long id() {
+        return number + 1;
+    }
+
     /** Whether it makes a host do something, rather than being done by one. */
     boolean isImpulse() {
         return event instanceof TraceEvent.Delivery
@@ -26,24 +34,15 @@ record Seen(long number, long step, TraceEvent event) {
         return event instanceof TraceEvent.TimerFired || event instanceof TraceEvent.Controlled;
     }
 
-    /** Whether it can put a message into a mailbox of a host; to others a host sends packets. */
-    boolean mayReach(String host) {
-        return event instanceof TraceEvent.Controlled
-                || event instanceof TraceEvent.OutsideInput
-                || event.host().equals(host);
-    }
-
     /**
      * A message that was put into a mailbox.
      *
      * @param behind how many events had been read by then
-     * @param impulse what was being carried out; empty when that was the arrival of a packet, or
-     *     something else that is no event
+     * @param cause the id of the event that put it there, be it a packet that has arrived
      */
     record Queued(
             long behind,
-            long atNanos,
-            Optional<Seen> impulse,
+            long cause,
             Trace.Mailboxed actor,
             Object message) {
         /** Some messages are sent again and again, so it has to have been before. */

@@ -88,7 +88,7 @@ final class Chronology implements RunObserver, Decided.Reader {
                 .map(cone -> Sentences.of(read(cone).picture()))
                 // Where clients waited, the reasons say more than the changes.
                 .orElseGet(() -> Stream.concat(
-                                reasons.isEmpty() ? lastChanges().stream() : Stream.empty(),
+                                reasons.isEmpty() ? lastChanges(variant).stream() : Stream.empty(),
                                 ownOperations(variant).stream())
                         .toList()));
         lines.addAll(reasons);
@@ -164,8 +164,16 @@ final class Chronology implements RunObserver, Decided.Reader {
         return reader;
     }
 
-    private List<Sentence> lastChanges() {
-        return changes.subList(Math.max(0, changes.size() - CHANGES_MAX), changes.size());
+    /** What comes behind the last check that broke has led to none. */
+    private List<Sentence> lastChanges(VariantResult variant) {
+        long until = variant.findings().checks().stream()
+                .filter(check -> check.outcome() == Outcome.BROKEN)
+                .mapToLong(check -> check.atNanos().orElse(Long.MAX_VALUE))
+                .max()
+                .orElse(Long.MAX_VALUE);
+        List<Sentence> before =
+                changes.stream().filter(change -> change.atNanos() <= until).toList();
+        return before.subList(Math.max(0, before.size() - CHANGES_MAX), before.size());
     }
 
     /** In order of time. Each step that shrinking has left is needed, in the cone or not. */

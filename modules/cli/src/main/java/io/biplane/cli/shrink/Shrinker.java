@@ -132,7 +132,7 @@ final class Shrinker {
                     openLoads();
                     operations();
                 }
-                if (!premises.isOfRefusal()) {
+                if (!premises.restsOnAll()) {
                     shorterSteps();
                 }
             }
@@ -146,7 +146,7 @@ final class Shrinker {
      * @return whether a step went
      */
     private boolean fewerStepsOnceTidied() {
-        if (premises.isOfRefusal()) {
+        if (premises.restsOnAll()) {
             return false;
         }
         certainNodes();
@@ -325,11 +325,11 @@ final class Shrinker {
     }
 
     /**
-     * What a statement shows may be a setting; what is refused may be so for any key of a cluster.
+     * What a statement shows may be a setting; what is refused, or shown of the cluster itself, may be so for any of its keys.
      */
     private boolean isPremise(List<String> path) {
         return !premises.steps().isEmpty() && path.contains(ClusterKeys.SETTINGS.name())
-                || premises.isOfRefusal() && path.get(0).equals(ScenarioKeys.CLUSTERS.name())
+                || premises.restsOnAll() && path.get(0).equals(ScenarioKeys.CLUSTERS.name())
                 || premises.needsLoads() && path.get(0).equals(Cuts.LOAD);
     }
 

@@ -153,7 +153,7 @@ public final class Shrinker {
             if (removable.contains(Removable.END)) {
                 earlierEnd();
             }
-            if (!premises.isOfRefusal()) {
+            if (!premises.restsOnAll()) {
                 shorterSteps();
             }
             if (removable.contains(Removable.OPERATIONS)) {

@@ -122,7 +122,10 @@ public record Comparison(
                                         .digest()
                                         .equals(variant.second().digest()));
         if (same) {
-            remarks.add("the traces are the same, event by event");
+            remarks.add(
+                    first.scenario().equals(second.scenario())
+                            ? "the traces are the same, event by event"
+                            : "the traces are the same in time, actor and kind; 'biplane diff' compares what messages say");
         }
         return remarks;
     }

@@ -216,7 +216,9 @@ public record PastRun(
      */
     private static Variant statistics(JsonTree json, JsonTree sweep) {
         List<Entry> entries = new ArrayList<>();
-        for (JsonTree stop : sweep.objects("stops")) {
+        // Older builds have written them for all variants together.
+        boolean isApart = sweep.objects("variants").stream().anyMatch(one -> one.size("stops") > 0);
+        for (JsonTree stop : (isApart ? json : sweep).objects("stops")) {
             entries.add(broken(Topic.CHECKS, "stopped by " + stop.text("name"), stop));
         }
         for (JsonTree check : json.objects("checks")) {

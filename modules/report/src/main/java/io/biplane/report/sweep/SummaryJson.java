@@ -55,7 +55,7 @@ final class SummaryJson {
         expectations("stops", sweep.stops());
         json.writeArrayFieldStart("variants");
         for (VariantStatistics variant : sweep.variants()) {
-            variant(variant);
+            variant(sweep, variant);
         }
         json.writeEndArray();
         json.writeStringField("verdict", sweep.verdict().toLowerCase(Locale.ROOT));
@@ -86,7 +86,7 @@ final class SummaryJson {
         json.writeEndObject();
     }
 
-    private void variant(VariantStatistics variant) throws IOException {
+    private void variant(Sweep sweep, VariantStatistics variant) throws IOException {
         json.writeStartObject();
         expectations("checks", variant.checks());
         json.writeArrayFieldStart("measures");
@@ -98,6 +98,7 @@ final class SummaryJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+        expectations("stops", sweep.stops(variant.label()));
         expectations("thresholds", variant.thresholds());
         json.writeStringField("variant", variant.label());
         json.writeEndObject();

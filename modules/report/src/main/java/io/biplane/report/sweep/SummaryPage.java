@@ -127,7 +127,7 @@ final class SummaryPage {
                 .append(title)
                 .append("</h3>\n<div class=\"wide\"><table><tr><th></th><th>");
         html.append("expectation</th><th>broken with</th>").append(VALUE_HEADS).append("</tr>\n");
-        List<OfExpectation> stops = sweep.stops();
+        List<OfExpectation> stops = sweep.stops(variant.label());
         stops.forEach(this::expectation);
         variant.checks().forEach(this::expectation);
         variant.thresholds().forEach(this::expectation);

@@ -1,5 +1,8 @@
 package io.biplane.report.sweep;
 
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.past.PastRun;
@@ -63,6 +66,18 @@ class SweepFilesTest {
         assertThat(folder.resolve("outages.svg"))
                 .content()
                 .contains("seed 1: failed", "seed 2: failed");
+    }
+
+    @Test
+    void when_oneVariantHasStopped_then_theOtherIsNotBlamed() throws Exception {
+        Scenario second = ScenarioFile.parse("a.yaml", TEXT, Overrides.NONE).scenarios(1).get(1);
+        RunCrashed stop = new RunCrashed(second.variant(), 5, 6, new InvariantViolation("two leaders"));
+        write(1, List.of(SeedRun.of(1, stop)));
+
+        assertThat(folder.resolve("summary.html")).content().containsOnlyOnce("✗");
+        assertThat(PastRun.read(folder).variants())
+                .extracting(variant -> variant.entries().size())
+                .containsExactly(0, 1);
     }
 
     private void write(int wanted, List<SeedRun> runs) throws Exception {

@@ -196,7 +196,9 @@ public final class Violations {
     private static boolean isAbsence(ThresholdResult bound) {
         return FailureClass.isTooLittle(bound)
                 && !(bound.threshold().metric() instanceof Metric.OfLoad ofLoad
-                        && ofLoad.metric() == LoadMetric.THROUGHPUT);
+                        && ofLoad.metric() == LoadMetric.THROUGHPUT
+                        && bound.value().stream()
+                                .allMatch(value -> value <= bound.threshold().bound().limit()));
     }
 
     private Optional<Ends> ends(ThresholdResult bound) {

@@ -14,13 +14,18 @@ import java.util.regex.Pattern;
  * it stays when the run is made smaller (docs/decisions/0370).
  *
  * @param steps ids of the steps that stay, the demanding one last; none for another failure
- * @param isOfRefusal whether it demands a refusal or is a decommission or finalization that met
- *     one, for which versions, nodes and the lengths of faults may be the reason
+ * @param restsOnAll whether it demands a refusal or what the cluster says of itself, or is a
+ *     decommission or finalization that was refused: versions, nodes and the lengths of faults may
+ *     be the reason for those
  * @param needsLoads whether it demands something of a table that a load writes
  */
-public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoads) {
+public record Premises(List<String> steps, boolean restsOnAll, boolean needsLoads) {
     /** Of a failure that is no step's demand. */
     public static final Premises NONE = new Premises(List.of(), false, false);
+
+    /** What shows versions, nodes, ranges or virtual clusters; a setting is what was set. */
+    private static final Pattern OF_THE_CLUSTER = Pattern.compile(
+            "(?is)\\bSHOW\\s+(?!CLUSTER\\s+SETTING\\s+(?!version\\b))|\\b(crdb_internal|system)\\.|\\bversion\\(");
 
     public Premises {
         steps = List.copyOf(steps);
@@ -36,24 +41,31 @@ public record Premises(List<String> steps, boolean isOfRefusal, boolean needsLoa
             List<TimelineStep> fired, List<LoadSpec> loads, List<CheckResult> failed) {
         for (int i = 0; i < fired.size(); i++) {
             TimelineStep step = fired.get(i);
-            boolean isOfRefusal = step.verb().refusal().isPresent()
+            boolean restsOnAll = step.verb().refusal().isPresent()
                     || step.verb() instanceof AdminVerb.Decommission
-                    || step.verb() instanceof AdminVerb.Finalize;
-            if ((isOfRefusal || isStatement(step))
+                    || step.verb() instanceof AdminVerb.Finalize
+                    || asksOfTheCluster(step);
+            if ((restsOnAll || isStatement(step))
                     && failed.stream()
                             .anyMatch(check -> check.name().equals("step " + step.id()))) {
                 return new Premises(
                         fired.subList(0, i + 1).stream()
-                                .filter(earlier -> isOfRefusal || isStatement(earlier))
+                                .filter(earlier -> restsOnAll || isStatement(earlier))
                                 .map(TimelineStep::id)
                                 .toList(),
-                        isOfRefusal,
+                        restsOnAll,
                         step.verb() instanceof AdminVerb.Sql sql
-                                && (isOfRefusal || sql.rows().isPresent())
+                                && (restsOnAll || sql.rows().isPresent())
                                 && loads.stream().anyMatch(load -> mayRead(sql.statement(), load)));
             }
         }
         return NONE;
+    }
+
+    private static boolean asksOfTheCluster(TimelineStep step) {
+        return step.verb() instanceof AdminVerb.Sql sql
+                && sql.rows().isPresent()
+                && OF_THE_CLUSTER.matcher(sql.statement()).find();
     }
 
     private static boolean isStatement(TimelineStep step) {

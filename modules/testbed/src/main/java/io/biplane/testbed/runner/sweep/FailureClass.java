@@ -135,15 +135,25 @@ public record FailureClass(Kind kind, String name, String witness)
                                 .anyMatch(nanos -> bound.comparison().holds(nanos, bound.limit()));
     }
 
-    /** A cluster is to be available; of all else a least value is a wish to see something. */
+    /**
+     * A cluster is to be available; of all else a least value is a wish to see something. So is a
+     * greatest value of what is served: that asks for an outage.
+     */
     public static boolean isTooLittle(ThresholdResult result) {
         Bound bound = result.threshold().bound();
         double limit = bound.limit();
-        boolean isAvailability = result.threshold().metric() instanceof Metric.OfLoad ofLoad
-                && ofLoad.metric() == LoadMetric.AVAILABILITY;
-        boolean isUpper = bound.comparison() == Bound.Comparison.LESS
-                || bound.comparison() == Bound.Comparison.AT_MOST;
-        return !isAvailability && !isUpper && result.value().orElse(limit) < limit;
+        if (bound.comparison() == Bound.Comparison.LESS
+                || bound.comparison() == Bound.Comparison.AT_MOST) {
+            return isOf(result, LoadMetric.AVAILABILITY)
+                    || isOf(result, LoadMetric.THROUGHPUT)
+                    || isOf(result, LoadMetric.OPERATIONS);
+        }
+        return !isOf(result, LoadMetric.AVAILABILITY) && result.value().orElse(limit) < limit;
+    }
+
+    private static boolean isOf(ThresholdResult result, LoadMetric metric) {
+        return result.threshold().metric() instanceof Metric.OfLoad ofLoad
+                && ofLoad.metric() == metric;
     }
 
     /** The class of a bound that is broken. */

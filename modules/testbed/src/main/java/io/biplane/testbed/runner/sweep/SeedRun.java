@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.sweep;
 
+import java.util.Comparator;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -118,9 +119,16 @@ public record SeedRun(
     }
 
     /** Of a run of which the simulator did not finish a variant. */
-    public static SeedRun of(long seed, RunCrashed crash) {
+    public static SeedRun of(long seed, RunCrashed first) {
+        // A failure of the simulator is worse than a broken invariant, in whichever variant.
+        List<RunCrashed> stops = Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
+                .filter(RunCrashed.class::isInstance)
+                .map(RunCrashed.class::cast)
+                .sorted(Comparator.comparing(stop -> stop.kind() != CheckResult.Kind.CRASH))
+                .toList();
+        RunCrashed crash = stops.get(0);
         String label = crash.variant().label();
-        List<Variant> others = crash.results().stream()
+        List<Variant> others = first.results().stream()
                 .filter(result -> result.verdict() != RunVerdict.INTERRUPTED)
                 .map(SeedRun::variant)
                 .filter(one ->
@@ -131,17 +139,9 @@ public record SeedRun(
                 crash.kind() == CheckResult.Kind.CRASH ? Ending.CRASHED : Ending.FAILED,
                 others,
                 (label.isEmpty() ? "" : label + " ") + crash.place() + ": " + crash.getMessage(),
-                stopped(crash),
+                stops.stream().map(stop -> stop.variant().label()).distinct().toList(),
                 Stream.concat(Stream.of(FailureClass.of(crash)), failures(others))
                         .toList());
-    }
-
-    private static List<String> stopped(RunCrashed first) {
-        return Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
-                .filter(RunCrashed.class::isInstance)
-                .map(crash -> ((RunCrashed) crash).variant().label())
-                .distinct()
-                .toList();
     }
 
     /** Labels of the variants that have one of its failures; of a stop, all that have stopped. */

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.sweep;
 
+import java.util.function.Predicate;
 import io.biplane.testbed.runner.api.RunHeader;
 
 import java.util.ArrayList;
@@ -100,9 +101,18 @@ public record Sweep(
      * measures, and is not in {@link #variants}.
      */
     public List<VariantStatistics.OfExpectation> stops() {
+        return stops(SeedRun::isStopped);
+    }
+
+    /** The same of the variant with a label. */
+    public List<VariantStatistics.OfExpectation> stops(String label) {
+        return stops(run -> run.stoppedVariants().contains(label));
+    }
+
+    private List<VariantStatistics.OfExpectation> stops(Predicate<SeedRun> isStopped) {
         Map<FailureClass, List<Long>> byFailure = new TreeMap<>();
         runs.stream()
-                .filter(SeedRun::isStopped)
+                .filter(isStopped)
                 .forEach(run -> byFailure
                         .computeIfAbsent(run.failures().get(0), failure -> new ArrayList<>())
                         .add(run.seed()));

@@ -128,6 +128,17 @@ class FailureClassTest {
     }
 
     @Test
+    void a_failure_of_the_simulator_is_not_hidden_by_an_invariant_of_an_earlier_variant() {
+        RunCrashed first = new RunCrashed(Variant.ONLY, 5, 6, new InvariantViolation("two leaders"));
+        first.addSuppressed(new RunCrashed(Variant.ONLY, 7, 8, new IllegalStateException("ours")));
+
+        SeedRun run = SeedRun.of(7, first);
+
+        assertThat(run.ending()).isEqualTo(SeedRun.Ending.CRASHED);
+        assertThat(run.crash()).contains("ours");
+    }
+
+    @Test
     void a_run_has_each_of_its_classes_once_and_the_worst_first() {
         List<CheckResult> checks = List.of(
                 check(CheckResult.Kind.SOMETIMES, "sometimes lease_expired", "never happened"),
