@@ -48,18 +48,20 @@ public final class Explainer {
      * @param samples every operation that ended
      */
     public Explanations explain(List<Phase> phases, List<RawSample> samples) {
+        Neighbours neighbours = new Neighbours(reasons.facts(), samples);
         return new Explanations(
-                slowest(phases),
-                outages(samples),
-                wanted.stream().map(path -> explained("", path)).toList());
+                slowest(phases, neighbours),
+                outages(samples, neighbours),
+                wanted.stream().map(path -> explained("", path, neighbours)).toList());
     }
 
-    private Explained explained(String phase, OperationPath path) {
-        return new Explained(phase, path, reasons.of(path));
+    private Explained explained(String phase, OperationPath path, Neighbours neighbours) {
+        RawSample own = path.operation();
+        return new Explained(phase, path, neighbours.behind(reasons.of(path), own.load(), own.dueAtNanos(), own.doneAtNanos()));
     }
 
     /** One a phase and load; an operation counts where it was due. */
-    private List<Explained> slowest(List<Phase> phases) {
+    private List<Explained> slowest(List<Phase> phases, Neighbours neighbours) {
         List<Explained> slowest = new ArrayList<>();
         for (Phase phase : phases) {
             Map<String, OperationPath> byLoad = new LinkedHashMap<>();
@@ -70,7 +72,7 @@ public final class Explainer {
                     byLoad.merge(operation.load(), path, Explainer::slower);
                 }
             }
-            byLoad.values().forEach(path -> slowest.add(explained(phase.name(), path)));
+            byLoad.values().forEach(path -> slowest.add(explained(phase.name(), path, neighbours)));
         }
         return slowest;
     }
@@ -79,7 +81,7 @@ public final class Explainer {
         return other.operation().responseNanos() > one.operation().responseNanos() ? other : one;
     }
 
-    private List<Outage> outages(List<RawSample> samples) {
+    private List<Outage> outages(List<RawSample> samples, Neighbours neighbours) {
         Map<String, List<RawSample>> byLoad = new LinkedHashMap<>();
         samples.forEach(sample ->
                 byLoad.computeIfAbsent(sample.load(), load -> new ArrayList<>()).add(sample));
@@ -89,7 +91,7 @@ public final class Explainer {
                         load,
                         silence.fromNanos(),
                         silence.untilNanos(),
-                        withRefusals(why(load, silence), ofLoad, silence)))));
+                        neighbours.behind(withRefusals(why(load, silence), ofLoad, silence), load, silence.fromNanos(), silence.untilNanos())))));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
         return outages;
     }

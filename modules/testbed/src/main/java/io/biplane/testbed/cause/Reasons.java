@@ -282,6 +282,10 @@ public final class Reasons {
         return chain;
     }
 
+    RunFacts facts() {
+        return troubles.facts();
+    }
+
     /** The statements of the timeline with which a load's clients began to be refused. */
     List<Cause> refusing(String load, long sinceNanos, String error) {
         return troubles.timeline()
