@@ -4,6 +4,7 @@ import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
 import io.biplane.junit.bytecode.TestCode;
 import io.biplane.junit.bytecode.UnseenExtensions;
+import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.opentest4j.AssertionFailedError;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -49,6 +51,7 @@ public final class BiplaneExtension
         UnseenExtensions.refuse(whole, plan.test().classes());
         Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
         if (plan.only().isPresent()) {
+            warnOfKept(plan, context);
             return Stream.of(SeedInvocation.wanted(
                     plan,
                     plan.only().get(),
@@ -68,6 +71,22 @@ public final class BiplaneExtension
                                 false))
                 .<TestTemplateInvocationContext>flatMap(contexts -> contexts)
                 .onClose(search::refuseUntold);
+    }
+
+    /** A {@link Seed} that was left behind would silence them for good. */
+    private static void warnOfKept(TestPlan plan, ExtensionContext context) {
+        if (!plan.range().isPinned()) {
+            return;
+        }
+        List<Long> others = plan.corpus().seeds().stream()
+                .filter(seed -> seed != plan.only().orElseThrow().seed())
+                .toList();
+        if (!others.isEmpty()) {
+            OrphanedSeeds.tell(
+                    plan.test() + " has @Seed, so its kept seeds " + others + " do not run;"
+                            + " take that off, or delete them",
+                    context);
+        }
     }
 
     @Override

@@ -112,7 +112,7 @@ final class Search {
 
     /** Runs them; throws when together they show less than the test is there for. */
     void run(ExtensionContext context) {
-        OrphanedSeeds.warn(plan.folders().corpus(), context);
+        OrphanedSeeds.warn(plan.folders().corpus(), BiplaneTest.class, context);
         startedAt = System.nanoTime();
         List<TrialResult> all = results(context);
         long tookNanos = System.nanoTime() - startedAt;

@@ -95,8 +95,7 @@ record TestPlan(
             refuseSharedInstance(name, type);
             refuseTemplate(name, type);
         }
-        BiplaneTest test =
-                AnnotationSupport.findAnnotation(method, BiplaneTest.class).orElseThrow();
+        BiplaneTest test = elements.nearest(BiplaneTest.class).orElseThrow().annotation();
         Optional<Seed> seed = AnnotationSupport.findAnnotation(method, Seed.class);
         long seeds = Setting.number(context, "biplane.seeds", 1, SEEDS_MAX).orElse(test.seeds());
         if (seeds < 1) {
@@ -204,7 +203,7 @@ record TestPlan(
         TestScenario.Builder scenario = new TestScenario.Builder(name);
         scenario.file(elements.all(Scenario.class));
         elements.nearest(Nodes.class).ifPresent(scenario::nodes);
-        elements.nearest(Compare.class).ifPresent(scenario::compare);
+        scenario.compare(elements.all(Compare.class));
         elements.nearest(Swarm.class).ifPresent(swarm -> scenario.swarming());
         return scenario.build(
                 elements.nearest(Clients.class).map(TestElements.Written::annotation));

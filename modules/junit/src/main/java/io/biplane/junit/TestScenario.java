@@ -134,16 +134,18 @@ record TestScenario(
             this.test = test;
         }
 
-        /** @param written the nearest first; one without a file changes that of the next */
+        /**
+         * @param written the nearest first; those without a file change the nearest that has one
+         */
         void file(List<Written<Scenario>> written) {
             int distance = Integer.MAX_VALUE;
             for (Written<Scenario> scenario : written) {
-                if (scenario.distance() > distance) {
-                    return;
+                String named = scenario.annotation().value();
+                if (scenario.distance() > distance && !named.isEmpty()) {
+                    continue;
                 }
                 Arrays.stream(scenario.annotation().set())
                         .forEach(setting -> set(scenario, setting));
-                String named = scenario.annotation().value();
                 if (named.isEmpty() || named.equals(path)) {
                     continue;
                 }
@@ -166,7 +168,14 @@ record TestScenario(
                         test, annotation + ": write KEY=VALUE, such as clusters.*.version=24.3");
             }
             String key = setting.substring(0, equals);
-            add(by, key, new Overrides.Setting(key, setting.substring(equals + 1), annotation));
+            if (key.strip().equals("seed")) {
+                throw TestPlan.refused(
+                        test, annotation + ": each run has its own seed; name one by @Seed");
+            }
+            add(
+                    by,
+                    key.replaceFirst("^compare\\.\"?([^\"]+)\"?$", "$1"),
+                    new Overrides.Setting(key, setting.substring(equals + 1), annotation));
         }
 
         void nodes(Written<Nodes> by) {
@@ -175,7 +184,20 @@ record TestScenario(
             add(by, key, new Overrides.Setting(key, count, "@Nodes(" + count + ")"));
         }
 
-        void compare(Written<Compare> by) {
+        /** @param written the nearest first; of those of one key the nearest counts */
+        void compare(List<Written<Compare>> written) {
+            for (Written<Compare> by : written) {
+                KeyPath key = KeyPath.parse(by.annotation().key());
+                if (written.stream()
+                        .filter(other -> other.distance() < by.distance())
+                        .noneMatch(
+                                other -> KeyPath.parse(other.annotation().key()).meets(key))) {
+                    compare(by);
+                }
+            }
+        }
+
+        private void compare(Written<Compare> by) {
             Compare compare = by.annotation();
             String annotation = "@Compare(key = \"" + compare.key() + "\")";
             if (compare.values().length < 2) {

@@ -68,6 +68,37 @@ class NothingIsIgnoredTest {
         void runs(SimClock clock) {}
     }
 
+    @Scenario(set = "load.kv.rat=3")
+    static class SetsForAll {
+        @BiplaneTest(seeds = 1)
+        @Scenario("too-slow.yaml")
+        void runs(SimClock clock) {}
+    }
+
+    @Compare(
+            key = "nodes",
+            values = {"1", "0"})
+    static class ComparesForAll {
+        @BiplaneTest(seeds = 1)
+        @Compare(
+                key = "load.kv.clients",
+                values = {"1", "2"})
+        void runs(SimClock clock) {}
+    }
+
+    static class ComparesBySet {
+        @BiplaneTest(seeds = 1)
+        @Nodes(3)
+        @Scenario(set = "compare.nodes=[3, 4]")
+        void runs(SimClock clock) {}
+    }
+
+    static class SetsItsSeed {
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "seed=7")
+        void runs(SimClock clock) {}
+    }
+
     static class Contradicts {
         @BiplaneTest
         @Scenario(set = "version=24.3")
@@ -252,6 +283,16 @@ class NothingIsIgnoredTest {
         void runs(SimClock clock) {}
     }
 
+    @Retention(RetentionPolicy.RUNTIME)
+    @BiplaneTest(seeds = 3)
+    @interface Thrice {}
+
+    static class TwoSearches {
+        @Thrice
+        @OutageTest
+        void runs(SimClock clock) {}
+    }
+
     @Lenient
     static class Implements implements Outage {
         @BiplaneTest(seeds = 1)
@@ -288,6 +329,11 @@ class NothingIsIgnoredTest {
                 Arguments.of(Implements.class, "there is no such file"),
                 Arguments.of(TwoFiles.class, "contradict: name the file on the test itself"),
                 Arguments.of(TwoSizes.class, "neither is nearer: write @Nodes"),
+                Arguments.of(TwoSearches.class, "neither is nearer: write @BiplaneTest"),
+                Arguments.of(SetsForAll.class, "'rat'"),
+                Arguments.of(ComparesForAll.class, "@Compare(key = \"nodes\")"),
+                Arguments.of(ComparesBySet.class, "[3, 4]\") contradict"),
+                Arguments.of(SetsItsSeed.class, "name one by @Seed"),
                 Arguments.of(PlainAndComposed.class, "@TooSlow does nothing to this test"),
                 Arguments.of(LooksAtTheEnd.class, "@AfterAll look() looks at an instance"),
                 Arguments.of(TimesByTheWall.class, "Assertions.assertTimeout"),
@@ -315,6 +361,27 @@ class NothingIsIgnoredTest {
                 .singleElement()
                 .asString()
                 .contains(told);
+    }
+
+    static class Pinned {
+        @BiplaneTest
+        @Seed(Long.MAX_VALUE)
+        void runs(Simulation simulation) {
+            fail("with " + simulation.seed());
+        }
+    }
+
+    @Test
+    void a_seed_of_nineteen_digits_can_be_asked_for_and_an_empty_one_is_none() {
+        assertThat(Launched.run(Pinned.class, folder, "biplane.seed", "5842316790123456789")
+                        .messages())
+                .singleElement()
+                .asString()
+                .contains("with 5842316790123456789");
+        assertThat(Launched.run(Pinned.class, folder, "biplane.seed", " ").messages())
+                .singleElement()
+                .asString()
+                .contains("with " + Long.MAX_VALUE);
     }
 
     @Test

@@ -120,8 +120,8 @@ public final class DiffCommand implements Callable<Integer> {
         List<String> left = new ArrayList<>(labels(variants(side)));
         pairs.forEach(pair -> left.remove(label(pair.get(place))));
         if (!left.isEmpty()) {
-            environment.tell("not compared, as only " + side.name() + " has it: "
-                    + String.join("; ", left));
+            environment.tell(
+                    "not compared, as only " + side.name() + " has it: " + String.join("; ", left));
         }
     }
 

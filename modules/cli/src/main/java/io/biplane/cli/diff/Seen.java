@@ -4,8 +4,6 @@ import io.biplane.kernel.trace.Causes;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
 
-import java.util.Optional;
-
 /**
  * An event as a run's reader saw it.
  *
@@ -40,11 +38,7 @@ record Seen(long number, long step, long cause, TraceEvent event) {
      * @param behind how many events had been read by then
      * @param cause the id of the event that put it there, be it a packet that has arrived
      */
-    record Queued(
-            long behind,
-            long cause,
-            Trace.Mailboxed actor,
-            Object message) {
+    record Queued(long behind, long cause, Trace.Mailboxed actor, Object message) {
         /** Some messages are sent again and again, so it has to have been before. */
         boolean leadsTo(Seen taken, TraceEvent.Delivery delivery) {
             return behind <= taken.number()

@@ -325,7 +325,8 @@ final class Shrinker {
     }
 
     /**
-     * What a statement shows may be a setting; what is refused, or shown of the cluster itself, may be so for any of its keys.
+     * What a statement shows may be a setting; what is refused, or shown of the cluster itself, may
+     * be so for any of its keys.
      */
     private boolean isPremise(List<String> path) {
         return !premises.steps().isEmpty() && path.contains(ClusterKeys.SETTINGS.name())

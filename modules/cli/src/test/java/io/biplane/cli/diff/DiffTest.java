@@ -237,11 +237,13 @@ class DiffTest {
     @Test
     @Tag("slow")
     void a_message_is_traced_to_its_own_packet_and_that_to_who_sent_it() throws Exception {
-        String three = SMALL.replace("clients: 2", "clients: 3").replace("nodes: 3", "nodes: 3, version: \"24.1\"");
+        String three = SMALL.replace("clients: 2", "clients: 3")
+                .replace("nodes: 3", "nodes: 3, version: \"24.1\"");
         String late = "decisions=network.n3-clients-kv/2=100%";
         Session session = session();
 
-        assertThat(session.run("diff", "" + file("three.yaml", three), "--set", late)).isEqualTo(1);
+        assertThat(session.run("diff", "" + file("three.yaml", three), "--set", late))
+                .isEqualTo(1);
         assertThat(session.out())
                 .containsPattern("led to the first.*\n.* n3 +send .*greeted\\(step=TLS.*\n"
                         + ".* n3 +deliver +/user/gateway takes connect.greet\\(step=TLS");
@@ -272,7 +274,8 @@ class DiffTest {
         assertThat(half.run("diff", file, "--set", "load.kv.keys=5"))
                 .as(half.err())
                 .isZero();
-        assertThat(half.err()).contains("not compared, as only " + file + " --seed 1 has it: keys=6");
+        assertThat(half.err())
+                .contains("not compared, as only " + file + " --seed 1 has it: keys=6");
         assertThat(another.run(
                         "diff", file, "--set", "load.kv.keys=5", "--set", "load.kv.clients=3"))
                 .as(another.err())

@@ -48,8 +48,7 @@ public record Corpus(Path file) {
     }
 
     private static Optional<Long> seed(String line) {
-        String number = line.strip().split("\\s+", 2)[0];
-        return number.matches("[0-9]{1,18}") ? Optional.of(Long.valueOf(number)) : Optional.empty();
+        return Setting.whole(line.strip().split("\\s+", 2)[0]);
     }
 
     private static boolean isOf(String line, long seed) {

@@ -28,14 +28,16 @@ public record Folders(Path reports, Path corpus, int jobs, OptionalInt shrinkRun
 
     /** As the configuration says, else where build tools have them. */
     public static Folders of(ExtensionContext context) {
-        Path reports = context.getConfigurationParameter("biplane.out", Path::of)
+        Path reports = Setting.text(context, "biplane.out")
+                .map(Path::of)
                 .orElseGet(() -> BUILD.stream()
                         .map(Path::of)
                         .filter(Files::isDirectory)
                         .findFirst()
                         .orElse(Path.of(BUILD.get(0)))
                         .resolve("biplane"));
-        Path corpus = context.getConfigurationParameter("biplane.corpus", Path::of)
+        Path corpus = Setting.text(context, "biplane.corpus")
+                .map(Path::of)
                 .orElse(Path.of("src", "test", "biplane"));
         long jobs = Setting.number(context, "biplane.jobs", 1, JOBS_MAX).orElse(1);
         OptionalLong shrinkRuns = Setting.number(context, "biplane.shrink", 0, Integer.MAX_VALUE);

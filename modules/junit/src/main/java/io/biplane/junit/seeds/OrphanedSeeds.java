@@ -1,10 +1,13 @@
 package io.biplane.junit.seeds;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 import java.io.File;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -22,8 +25,11 @@ public final class OrphanedSeeds {
     /**
      * Warns of those in a folder, by an entry and where JUnit logs; once for all tests that run
      * together.
+     *
+     * @param marking what makes a method a test that keeps seeds
      */
-    public static void warn(Path folder, ExtensionContext context) {
+    public static void warn(
+            Path folder, Class<? extends Annotation> marking, ExtensionContext context) {
         ExtensionContext.Store store =
                 context.getRoot().getStore(ExtensionContext.Namespace.create(OrphanedSeeds.class));
         synchronized (OrphanedSeeds.class) {
@@ -32,26 +38,36 @@ public final class OrphanedSeeds {
             }
             store.put(folder, true);
         }
-        for (String name : orphans(folder, context.getRequiredTestClass().getClassLoader())) {
-            String text = folder.resolve(name) + " is of no test, so its seeds do not run;"
-                    + " rename the file as its test was, or delete it";
-            context.publishReportEntry("biplane.orphaned", text);
-            System.getLogger(OrphanedSeeds.class.getName()).log(System.Logger.Level.WARNING, text);
+        for (String name :
+                orphans(folder, marking, context.getRequiredTestClass().getClassLoader())) {
+            tell(
+                    folder.resolve(name) + " is of no test, so its seeds do not run;"
+                            + " rename the file as its test was, or delete it",
+                    context);
         }
     }
 
-    private static List<String> orphans(Path folder, ClassLoader loader) {
+    /** Warns that kept seeds do not run, by an entry and where JUnit logs. */
+    public static void tell(String text, ExtensionContext context) {
+        context.publishReportEntry("biplane.orphaned", text);
+        System.getLogger(OrphanedSeeds.class.getName()).log(System.Logger.Level.WARNING, text);
+    }
+
+    private static List<String> orphans(
+            Path folder, Class<? extends Annotation> marking, ClassLoader loader) {
         File[] files = folder.toFile().listFiles();
         return Arrays.stream(files == null ? new File[0] : files)
                 .map(File::getName)
                 .filter(name -> name.endsWith(SUFFIX))
-                .filter(name -> !isTest(name.substring(0, name.length() - SUFFIX.length()), loader))
+                .filter(name -> !isTest(
+                        name.substring(0, name.length() - SUFFIX.length()), marking, loader))
                 .sorted()
                 .toList();
     }
 
     /** @param name as {@code com.shop.OrderTest$Inner.survives}; each part may be inherited */
-    private static boolean isTest(String name, ClassLoader loader) {
+    private static boolean isTest(
+            String name, Class<? extends Annotation> marking, ClassLoader loader) {
         int dot = name.lastIndexOf('.');
         String[] classes = name.substring(0, Math.max(0, dot)).split("\\$");
         try {
@@ -64,9 +80,11 @@ public final class OrphanedSeeds {
                         .toList();
             }
             return meant.stream()
+                    .filter(type -> !Modifier.isAbstract(type.getModifiers()))
                     .anyMatch(type -> !ReflectionSupport.findMethods(
                                     type,
-                                    method -> method.getName().equals(name.substring(dot + 1)),
+                                    method -> method.getName().equals(name.substring(dot + 1))
+                                            && AnnotationSupport.isAnnotated(method, marking),
                                     HierarchyTraversalMode.BOTTOM_UP)
                             .isEmpty());
         } catch (ClassNotFoundException | LinkageError gone) {

@@ -3,9 +3,10 @@ package io.biplane.junit.seeds;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Numbers of the configuration. */
+/** Values of the configuration. */
 public final class Setting {
     private Setting() {}
 
@@ -16,13 +17,28 @@ public final class Setting {
      */
     public static OptionalLong number(ExtensionContext context, String key, long least, long most) {
         // Not transformed by JUnit, which would tell its own failure in place of the reason.
-        return context.getConfigurationParameter(key)
-                .map(text -> OptionalLong.of(parse(key, text.strip(), least, most)))
+        return text(context, key)
+                .map(text -> OptionalLong.of(parse(key, text, least, most)))
                 .orElse(OptionalLong.empty());
     }
 
+    /** Without blanks around it. An empty one on the command line takes back that of the file. */
+    static Optional<String> text(ExtensionContext context, String key) {
+        return context.getConfigurationParameter(key)
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** Of digits alone, if a {@code long} holds it. */
+    static Optional<Long> whole(String text) {
+        return Optional.of(text)
+                .filter(digits -> digits.matches("[0-9]{1,19}"))
+                .map(Long::parseUnsignedLong)
+                .filter(number -> number >= 0);
+    }
+
     private static long parse(String key, String text, long least, long most) {
-        long number = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+        long number = whole(text).orElse(-1L);
         if (number < least || number > most) {
             throw new ExtensionConfigurationException(
                     key + "=" + text + ": set a whole number from " + least

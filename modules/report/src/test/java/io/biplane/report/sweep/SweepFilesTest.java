@@ -1,16 +1,16 @@
 package io.biplane.report.sweep;
 
-import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.report.past.PastRun;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.RunHeader;
+import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.SeedRun.Ending;
@@ -70,8 +70,10 @@ class SweepFilesTest {
 
     @Test
     void when_oneVariantHasStopped_then_theOtherIsNotBlamed() throws Exception {
-        Scenario second = ScenarioFile.parse("a.yaml", TEXT, Overrides.NONE).scenarios(1).get(1);
-        RunCrashed stop = new RunCrashed(second.variant(), 5, 6, new InvariantViolation("two leaders"));
+        Scenario second =
+                ScenarioFile.parse("a.yaml", TEXT, Overrides.NONE).scenarios(1).get(1);
+        RunCrashed stop =
+                new RunCrashed(second.variant(), 5, 6, new InvariantViolation("two leaders"));
         write(1, List.of(SeedRun.of(1, stop)));
 
         assertThat(folder.resolve("summary.html")).content().containsOnlyOnce("✗");

@@ -57,7 +57,11 @@ public final class Explainer {
 
     private Explained explained(String phase, OperationPath path, Neighbours neighbours) {
         RawSample own = path.operation();
-        return new Explained(phase, path, neighbours.behind(reasons.of(path), own.load(), own.dueAtNanos(), own.doneAtNanos()));
+        return new Explained(
+                phase,
+                path,
+                neighbours.behind(
+                        reasons.of(path), own.load(), own.dueAtNanos(), own.doneAtNanos()));
     }
 
     /** One a phase and load; an operation counts where it was due. */
@@ -91,7 +95,11 @@ public final class Explainer {
                         load,
                         silence.fromNanos(),
                         silence.untilNanos(),
-                        neighbours.behind(withRefusals(why(load, silence), ofLoad, silence), load, silence.fromNanos(), silence.untilNanos())))));
+                        neighbours.behind(
+                                withRefusals(why(load, silence), ofLoad, silence),
+                                load,
+                                silence.fromNanos(),
+                                silence.untilNanos())))));
         outages.sort(Comparator.comparingLong(Outage::fromNanos));
         return outages;
     }
@@ -186,7 +194,8 @@ public final class Explainer {
                     "operations were refused: " + witness.error());
             return Chains.inTurn(
                     List.of(refused),
-                    reasons.refusing(witness.operation().load(), silence.fromNanos(), witness.error()));
+                    reasons.refusing(
+                            witness.operation().load(), silence.fromNanos(), witness.error()));
         }
         boolean isBacklog = chain.size() > 1 && chain.get(0).kind() == Cause.Kind.BACKLOG;
         return isBacklog ? chain.subList(1, chain.size()) : chain;

@@ -1,8 +1,8 @@
 package io.biplane.testbed.cause;
 
-import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.path.Losses;

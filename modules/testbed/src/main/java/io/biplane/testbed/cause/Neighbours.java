@@ -4,6 +4,7 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.RawSample;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -83,7 +83,8 @@ final class QuorumReasons {
                 .flatMap(one -> one.why().stream())
                 .toList();
         if (more.isEmpty()
-                || Chains.inTurn(told, more).stream().anyMatch(cause -> cause.kind() == Kind.QUORUM)) {
+                || Chains.inTurn(told, more).stream()
+                        .anyMatch(cause -> cause.kind() == Kind.QUORUM)) {
             return more;
         }
         long from = Math.max(gap.fromNanos(), more.get(0).atNanos());

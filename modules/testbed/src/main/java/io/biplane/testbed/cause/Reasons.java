@@ -289,7 +289,11 @@ public final class Reasons {
     /** The statements of the timeline with which a load's clients began to be refused. */
     List<Cause> refusing(String load, long sinceNanos, String error) {
         return troubles.timeline()
-                .changes(troubles.facts().addressOf(load), sinceNanos - TOLD_NANOS_MIN, sinceNanos, error);
+                .changes(
+                        troubles.facts().addressOf(load),
+                        sinceNanos - TOLD_NANOS_MIN,
+                        sinceNanos,
+                        error);
     }
 
     /** Clients go where the load balancer sends them, which trusts its health checks alone. */

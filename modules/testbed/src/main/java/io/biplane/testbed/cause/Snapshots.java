@@ -3,6 +3,7 @@ package io.biplane.testbed.cause;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.testbed.cluster.SimClusters;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

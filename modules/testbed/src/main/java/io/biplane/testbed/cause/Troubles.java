@@ -126,7 +126,8 @@ public record Troubles(
                                 timeline()
                                         .naming(
                                                 found.host(),
-                                                FaultWindows.subjects(found.kind()).get(0)),
+                                                FaultWindows.subjects(found.kind())
+                                                        .get(0)),
                                 found.fromNanos(),
                                 found.fromNanos())
                         .map(step -> step.action().delayNanos())

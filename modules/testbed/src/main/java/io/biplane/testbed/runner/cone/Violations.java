@@ -198,7 +198,8 @@ public final class Violations {
                 && !(bound.threshold().metric() instanceof Metric.OfLoad ofLoad
                         && ofLoad.metric() == LoadMetric.THROUGHPUT
                         && bound.value().stream()
-                                .allMatch(value -> value <= bound.threshold().bound().limit()));
+                                .allMatch(value ->
+                                        value <= bound.threshold().bound().limit()));
     }
 
     private Optional<Ends> ends(ThresholdResult bound) {

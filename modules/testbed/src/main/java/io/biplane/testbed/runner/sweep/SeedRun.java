@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner.sweep;
 
-import java.util.Comparator;
 import io.biplane.testbed.runner.api.CheckResult;
 import io.biplane.testbed.runner.api.Measure;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -13,6 +12,7 @@ import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testbed.runner.api.ThresholdResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

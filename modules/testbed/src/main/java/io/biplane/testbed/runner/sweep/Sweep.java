@@ -1,6 +1,5 @@
 package io.biplane.testbed.runner.sweep;
 
-import java.util.function.Predicate;
 import io.biplane.testbed.runner.api.RunHeader;
 
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**

@@ -129,7 +129,8 @@ class FailureClassTest {
 
     @Test
     void a_failure_of_the_simulator_is_not_hidden_by_an_invariant_of_an_earlier_variant() {
-        RunCrashed first = new RunCrashed(Variant.ONLY, 5, 6, new InvariantViolation("two leaders"));
+        RunCrashed first =
+                new RunCrashed(Variant.ONLY, 5, 6, new InvariantViolation("two leaders"));
         first.addSuppressed(new RunCrashed(Variant.ONLY, 7, 8, new IllegalStateException("ours")));
 
         SeedRun run = SeedRun.of(7, first);
