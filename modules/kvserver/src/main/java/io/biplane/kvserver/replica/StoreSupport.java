@@ -33,14 +33,24 @@ final class StoreSupport implements LeaderSupport {
         this.peers = peers;
     }
 
-    /**
-     * Whether the range wants leader leases at the active version; otherwise nobody supports
-     * anybody.
-     */
+    /** Whether the range wants leader leases at this node's active version. */
     private boolean isWanted() {
+        return isWantedAt(version());
+    }
+
+    private boolean isWantedAt(ClusterVersion version) {
         return peers.descriptor()
-                .filter(known -> LeaseCore.kindFor(known.span(), version()) == LeaseKind.LEADER)
+                .filter(known -> LeaseCore.kindFor(known.span(), version) == LeaseKind.LEADER)
                 .isPresent();
+    }
+
+    /**
+     * A follower does not go by its own version: a finalization that is cut off may have raised its
+     * leader's alone, which then needs its promise for any lease. No store asks for support before
+     * its own version has leader leases (docs/decisions/0436).
+     */
+    private boolean mayPromise() {
+        return isWantedAt(ClusterVersion.LEADER_LEASES);
     }
 
     private ClusterVersion version() {
@@ -86,7 +96,7 @@ final class StoreSupport implements LeaderSupport {
     public long epochSupporting(ReplicaId leader) {
         SupportView view = context.node().views().support().current();
         Optional<NodeId> node = peers.nodeOf(leader);
-        if (node.isEmpty() || !isWanted() || !view.supports(node.get())) {
+        if (node.isEmpty() || !mayPromise() || !view.supports(node.get())) {
             return 0;
         }
         return view.given().get(node.get()).epoch();
