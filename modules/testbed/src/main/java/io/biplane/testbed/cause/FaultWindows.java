@@ -38,7 +38,7 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /** Verbs that name a node for some time, and end no process and no server there. */
     private static final List<String> END_NOTHING =
-            List.of("add_node", "decommission", "hostile_client", "abandon_transaction");
+            List.of("add_node", "hostile_client", "abandon_transaction");
 
     private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
 
@@ -120,11 +120,17 @@ record FaultWindows(List<FaultWindow> steps) {
                 .anyMatch(name -> name.matcher(text).find());
     }
 
-    /** What has held a snapshot up: a step on its way, or else the last that set their rate. */
+    /**
+     * What has held a snapshot up: a step that made its way narrow or a second slow, or else the
+     * last that set their rate.
+     */
     Optional<Cause> slowing(Snapshots.Transfer snapshot) {
         String cluster = SimClusters.beside(snapshot.sender(), "system");
         return gravest(
-                        between(snapshot.sender(), snapshot.receiver()),
+                        between(snapshot.sender(), snapshot.receiver())
+                                .filter(step -> step.label().contains("B/s")
+                                        || step.action().delayNanos()
+                                                >= LapseReasons.RENEWAL_NANOS),
                         snapshot.fromNanos(),
                         snapshot.untilNanos())
                 .or(() -> steps.stream()
@@ -151,13 +157,20 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /** The step in force at an instant that names a machine and can do such a thing to it. */
     Optional<Cause> bringingAbout(Kind kind, String host, long at) {
-        boolean isEnd = kind == Kind.PROCESS_DOWN || kind == Kind.SERVICE;
-        FaultWindows able = new FaultWindows(steps.stream()
-                .filter(step -> !isEnd || !END_NOTHING.contains(step.action().verb()))
-                .toList());
+        FaultWindows able = new FaultWindows(
+                steps.stream().filter(step -> canDo(step.action().verb(), kind)).toList());
         return subjects(kind).stream()
                 .flatMap(subject -> able.last(host, at, at, subject).stream())
                 .findFirst();
+    }
+
+    /** A decommission drains its node, and leaves the process running. */
+    private static boolean canDo(String verb, Kind kind) {
+        return switch (kind) {
+            case PROCESS_DOWN -> !END_NOTHING.contains(verb) && !verb.equals("decommission");
+            case SERVICE -> !END_NOTHING.contains(verb);
+            default -> true;
+        };
     }
 
     /** What a step acts on that brings such a cause about, the likeliest first. */
