@@ -115,6 +115,19 @@ public final class LeaseCore {
         return supported ? LeaseStatus.VALID : LeaseStatus.STASIS;
     }
 
+    /**
+     * Whether another node's epoch lease is newer than all that is known here of its record, which
+     * has run out. Gossip will not mend that if the holder has died before it told anybody.
+     */
+    public static boolean needsLookAround(Lease lease, LeaseContext context) {
+        return lease.kind() == LeaseKind.EPOCH
+                && !lease.holder().equals(context.self())
+                && context.liveness()
+                        .record(lease.holder())
+                        .map(known -> known.epoch() < lease.epoch() && !known.isLive(context.now()))
+                        .orElse(true);
+    }
+
     /** What the replica does about the lease. */
     public static LeaseAdvice advise(Optional<Lease> lease, LeaseContext context) {
         LeaseStatus status = status(lease, context);

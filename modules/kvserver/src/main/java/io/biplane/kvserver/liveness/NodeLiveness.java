@@ -68,6 +68,12 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
     @TraceName("liveness.bump-epoch")
     public record BumpEpoch(NodeId node, long epoch) implements Command {}
 
+    /** Read the records of all nodes again; the outcome shows in the view. */
+    @TraceName("liveness.look-around")
+    public enum LookAround implements Command {
+        INSTANCE
+    }
+
     /** Show this node as draining, or not any more. */
     @TraceName("liveness.set-draining")
     public record SetDraining(boolean draining, ActorRef<Stored> replyTo) implements Command {}
@@ -177,6 +183,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
                 .onMessage(Synced.class, this::onSynced)
                 .onMessage(HeartbeatNow.class, now -> onHeartbeatNow())
                 .onMessage(BumpEpoch.class, this::onBumpEpoch)
+                .onMessage(LookAround.class, look -> onLookAround())
                 .onMessage(SetDraining.class, this::onSetDraining)
                 .onMessage(SetMembership.class, this::onSetMembership)
                 .build();
@@ -289,8 +296,7 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
         adopt(List.of(stored));
         if (!hasLookedAround) {
             hasLookedAround = true;
-            KvRequest all = new KvRequest.Scan(Keyspace.LIVENESS, Integer.MAX_VALUE, false);
-            send(all, LoadAll.INSTANCE);
+            loadAll();
         }
         drainingIsStored(stored);
     }
@@ -312,6 +318,18 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
     }
 
     // ---- others' records
+
+    /** Before the first look there is none to repeat: that follows the next heartbeat. */
+    private Behavior<Command> onLookAround() {
+        if (hasLookedAround && !pending.containsValue(LoadAll.INSTANCE)) {
+            loadAll();
+        }
+        return this;
+    }
+
+    private void loadAll() {
+        send(new KvRequest.Scan(Keyspace.LIVENESS, Integer.MAX_VALUE, false), LoadAll.INSTANCE);
+    }
 
     private Behavior<Command> onBumpEpoch(BumpEpoch bump) {
         LivenessRecord known = setup.view().current().record(bump.node()).orElse(null);

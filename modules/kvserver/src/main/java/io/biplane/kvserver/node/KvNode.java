@@ -126,6 +126,11 @@ public final class KvNode {
     private static ReplicaNode.LivenessPort port(ActorRef<NodeLiveness.Command> liveness) {
         return new ReplicaNode.LivenessPort() {
             @Override
+            public void lookAround() {
+                liveness.tell(NodeLiveness.LookAround.INSTANCE);
+            }
+
+            @Override
             public void bumpEpoch(NodeId node, long epoch) {
                 liveness.tell(new NodeLiveness.BumpEpoch(node, epoch));
             }

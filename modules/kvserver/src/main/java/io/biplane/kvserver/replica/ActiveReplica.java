@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kv.api.Lease;
-import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
@@ -163,9 +162,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
      * may, because they do not lead. Sources: cockroachdb/cockroach#87244, #105132.
      */
     private boolean isLeaderUseless() {
-        return group.state().isPresent()
-                && leasing.wanted() == LeaseKind.EPOCH
-                && group.hasDeadLeader();
+        return group.state().isPresent() && leasing.restsOnLiveness() && group.hasDeadLeader();
     }
 
     void checkMembership() {

@@ -113,6 +113,9 @@ final class LeaseMoves {
             LeaseAdvice advice = leasing.advise();
             if (advice instanceof LeaseAdvice.Refuse) {
                 followLease();
+                if (leasing.needsLookAround() && mayAsk()) {
+                    context.node().ports().liveness().lookAround();
+                }
             } else {
                 pursue(advice);
             }

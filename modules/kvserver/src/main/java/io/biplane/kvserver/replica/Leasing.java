@@ -150,6 +150,11 @@ final class Leasing {
         return LeaseCore.advise(effective(view), view);
     }
 
+    /** As {@link LeaseCore#needsLookAround}. */
+    boolean needsLookAround() {
+        return lease().filter(lease -> LeaseCore.needsLookAround(lease, view())).isPresent();
+    }
+
     /** As {@link LeaseCore#beforeTakeOver}, of a lease that has run out. */
     Optional<LeaseAdvice> beforeTakeOver() {
         LeaseContext view = view();
@@ -253,6 +258,15 @@ final class Leasing {
                         && context.node().views().support().current().isHeldBack()
                 ? LeaseKind.EXPIRATION
                 : kind;
+    }
+
+    /**
+     * Whether the leader may need a live record to serve. It may not have heard of a setting or a
+     * version that is known here, so the lease in the log counts, too (docs/decisions/0436).
+     */
+    boolean restsOnLiveness() {
+        return wanted() == LeaseKind.EPOCH
+                || lease().filter(last -> last.kind() == LeaseKind.EPOCH).isPresent();
     }
 
     private RaftStanding standing(boolean isWatched, Timestamp now) {

@@ -66,6 +66,9 @@ public record ReplicaNode(
 
         /** Heartbeat this node's own record soon. */
         void heartbeat();
+
+        /** Read the records of all nodes, unless that is under way. */
+        void lookAround();
     }
 
     NodeId self() {

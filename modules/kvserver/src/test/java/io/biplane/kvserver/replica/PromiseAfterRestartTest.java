@@ -161,6 +161,11 @@ class PromiseAfterRestartTest {
 
     private static final class Unasked implements ReplicaNode.LivenessPort {
         @Override
+        public void lookAround() {
+            throw new AssertionError("nobody has an epoch lease");
+        }
+
+        @Override
         public void bumpEpoch(NodeId node, long epoch) {
             throw new AssertionError("nobody has an epoch lease");
         }

@@ -24,6 +24,12 @@ public record SettingDefinition(
      */
     public static final long STORE_DEAD_NANOS_MIN = 75_000_000_000L;
 
+    /**
+     * With less, not even the settings could be read to put it right. Source: CockroachDB
+     * {@code replicaCircuitBreakerSlowReplicationThreshold}.
+     */
+    private static final long BREAKER_NANOS_MIN = 500_000_000L;
+
     /** Source: CockroachDB {@code minSnapshotRate}. */
     private static final long SNAPSHOT_RATE_MIN = 1L << 20;
 
@@ -41,6 +47,12 @@ public record SettingDefinition(
         if (name.equals(SettingNames.STORE_DEAD)
                 && SettingText.durationNanos(value) < STORE_DEAD_NANOS_MIN) {
             throw new IllegalArgumentException("cannot be set to a value smaller than 1m15s");
+        }
+        if (name.equals(SettingNames.BREAKER_THRESHOLD)
+                && SettingText.durationNanos(value) != 0
+                && SettingText.durationNanos(value) < BREAKER_NANOS_MIN) {
+            throw new IllegalArgumentException(
+                    "cannot be set to a value smaller than 500ms, but for 0, which turns it off");
         }
         if (name.equals(SettingNames.SNAPSHOT_RATE)
                 && SettingText.bytes(value) < SNAPSHOT_RATE_MIN) {

@@ -13,6 +13,8 @@ public final class SettingNames {
     public static final String SNAPSHOT_RATE = "kv.snapshot_rebalance.max_rate";
     public static final String RANGEFEED = "kv.rangefeed.enabled";
     public static final String BREAKERS = "kv.dist_sender.circuit_breakers.mode";
+    public static final String BREAKER_THRESHOLD =
+            "kv.replica_circuit_breaker.slow_replication_threshold";
     public static final String DISTSQL = "sql.defaults.distsql";
     /** Memory of a statement. */
     public static final String WORKMEM = "sql.distsql.temp_storage.workmem";

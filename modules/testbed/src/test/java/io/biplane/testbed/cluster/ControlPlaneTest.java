@@ -208,6 +208,18 @@ class ControlPlaneTest {
         }
     }
 
+    /** With a millisecond, no node could read the settings again. */
+    @Test
+    void when_theBreakersThresholdIsTooShort_then_itIsRefusedUnlessItIsOff() {
+        String set = "SET CLUSTER SETTING kv.replica_circuit_breaker.slow_replication_threshold = ";
+        try (TestCluster test = TestCluster.up(
+                ClusterConfig.of(1, TestCluster.V25_2).with(VirtualClusterConfig.of("main", 1)))) {
+            assertThat(test.error("system", set + "'499ms'")).contains("smaller than 500ms");
+            test.rows("system", set + "'500ms'");
+            test.rows("system", set + "'0s'");
+        }
+    }
+
     @Test
     void when_timeUntilAStoreIsDeadAndSnapshotRateAreSet_then_replicasAreReplacedByThem() {
         ClusterConfig config =
