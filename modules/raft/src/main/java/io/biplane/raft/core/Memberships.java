@@ -1,6 +1,7 @@
 package io.biplane.raft.core;
 
 import io.biplane.raft.RaftInvariantViolation;
+import io.biplane.raft.ReplicaId;
 import io.biplane.raft.config.PlantedBug;
 import io.biplane.raft.log.Entry;
 import io.biplane.raft.membership.Configuration;
@@ -11,6 +12,7 @@ import io.biplane.raft.membership.ConfigurationChanger.Outcome;
 import io.biplane.raft.membership.MembershipChange;
 import io.biplane.raft.port.ProposalResult;
 import io.biplane.raft.port.ProposalResult.Reason;
+import io.biplane.raft.port.Role;
 
 import java.util.Optional;
 
@@ -102,6 +104,10 @@ final class Memberships {
         s.tracker.configure(configuration, s.log.lastIndex());
         s.observer.configured(configuration);
         if (!s.isLeader()) {
+            if (s.role != Role.FOLLOWER && !configuration.isVoter(s.self)) {
+                // The votes of those that are left would elect it (docs/decisions/0437).
+                s.roles.becomeFollower(s.term, ReplicaId.NONE, nowNanos);
+            }
             return;
         }
         if (!configuration.isVoter(s.self)) {

@@ -1,6 +1,7 @@
 package io.biplane.raft.core;
 
 import io.biplane.raft.EmptyPayload;
+import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.config.ElectionTiming;
 import io.biplane.raft.config.PlantedBug;
@@ -73,6 +74,8 @@ final class Roles {
     }
 
     void becomeLeader(long nowNanos) {
+        RaftInvariantViolation.check(
+                s.tracker.configuration().isVoter(s.self), "a replica that is no voter is elected");
         s.role = Role.LEADER;
         s.leader = s.self;
         s.electionDeadlineNanos = Long.MAX_VALUE;
