@@ -117,7 +117,8 @@ public final class LeaseCore {
 
     /**
      * Whether another node's epoch lease is newer than all that is known here of its record, which
-     * has run out. Gossip will not mend that if the holder has died before it told anybody.
+     * has run out. Gossip will not mend that if the holder has died before it told anybody. A
+     * process that has no record of its own yet will read all behind its first heartbeat.
      */
     public static boolean needsLookAround(Lease lease, LeaseContext context) {
         return lease.kind() == LeaseKind.EPOCH
@@ -125,7 +126,8 @@ public final class LeaseCore {
                 && context.liveness()
                         .record(lease.holder())
                         .map(known -> known.epoch() < lease.epoch() && !known.isLive(context.now()))
-                        .orElse(true);
+                        .orElseGet(
+                                () -> context.liveness().record(context.self()).isPresent());
     }
 
     /** What the replica does about the lease. */

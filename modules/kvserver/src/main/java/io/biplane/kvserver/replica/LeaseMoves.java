@@ -113,9 +113,6 @@ final class LeaseMoves {
             LeaseAdvice advice = leasing.advise();
             if (advice instanceof LeaseAdvice.Refuse) {
                 followLease();
-                if (leasing.needsLookAround() && mayAsk()) {
-                    context.node().ports().liveness().lookAround();
-                }
             } else {
                 pursue(advice);
             }
@@ -233,6 +230,9 @@ final class LeaseMoves {
     void tick(long nowNanos) {
         if (nowNanos >= giveUpAtNanos) {
             end();
+        }
+        if (group.core().isLeader() && leasing.needsLookAround()) {
+            context.node().ports().liveness().lookAround();
         }
     }
 
