@@ -206,6 +206,9 @@ final class Elections {
             s.outbox.send(new PreVoteReply(s.self, m.from(), m.term(), true, s.knownCommitted()));
         } else {
             s.outbox.refuse(new PreVoteReply(s.self, m.from(), s.term, false, s.knownCommitted()));
+            if (m.term() > s.term) {
+                askBack(m.from());
+            }
         }
     }
 
@@ -217,6 +220,7 @@ final class Elections {
                 || !isComplete(m.lastLogIndex(), m.lastLogTerm())
                 || s.log.isSnapshotPending()) {
             s.outbox.refuse(new VoteReply(s.self, m.from(), s.term, false, s.knownCommitted()));
+            askBack(m.from());
             return;
         }
         s.roles.castVote(m.from());
@@ -224,6 +228,21 @@ final class Elections {
             s.roles.restartElectionTimer(nowNanos);
         }
         s.outbox.sendAfterWrite(new VoteReply(s.self, m.from(), s.term, true, s.knownCommitted()));
+    }
+
+    /**
+     * Who refuses a vote and takes itself for no voter never stands, so no answer would tell it
+     * that its promotion is committed. A question about its own term is refused by all, and the
+     * refusal tells (docs/decisions/0437).
+     */
+    private void askBack(ReplicaId candidate) {
+        long lastIndex = s.log.lastIndex();
+        if (!s.tracker.configuration().isVoter(s.self)
+                && !s.log.isSnapshotPending()
+                && hasUnappliedChangeUpTo(lastIndex)) {
+            s.outbox.send(
+                    new PreVoteRequest(s.self, candidate, s.term, lastIndex, s.log.lastTerm()));
+        }
     }
 
     /** Whether a candidate's log has all that this one has. */

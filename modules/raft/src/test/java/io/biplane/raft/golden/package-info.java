@@ -22,6 +22,7 @@
  * learners           learners membership_demote
  * membership         membership_simple membership_remove_leader membership_lost
  *                    membership_new_leader membership_candidate_removed
+ *                    membership_promoted_unawares
  * joint consensus    membership_replace membership_joint_quorum membership_joint_leader_leaves
  *                    joint_left_behind joint_left_behind_without_support snapshot_joint
  * snapshots          snapshot snapshot_lost snapshot_delivered snapshot_doubled snapshot_new_leader
