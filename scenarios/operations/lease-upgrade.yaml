@@ -35,7 +35,7 @@ expect:
   during crash-before: { kv.unavailable: < 7.2s, epoch_bumped: at least 1 }
   within 1s of main-done: { kv.errors: 0 }
   during crash-after: { kv.unavailable: < 6.7s, epoch_bumped: 0 }
-  within 3s of crash-after: { kv.errors: 0, kv.p95: < 2x before }
+  within 3s of crash-after: { kv.errors: 0 }
   as_written:
     during crash-after: { lease_expired: at least 1 }
-    within 3s of crash-after: { kv.p99: < 2x before }
+    within 3s of crash-after: { kv.p95: < 2x before, kv.p99: < 2x before }
