@@ -91,6 +91,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     @TraceName("kv-client.peer-gone")
     private record PeerGone(Transport.PeerLost peer) implements Command {}
 
+    @TraceName("kv-client.nodes-left")
+    private enum NodesLeft implements Command {
+        INSTANCE
+    }
+
     @TraceName("kv-client.tick")
     private enum Tick implements Command {
         INSTANCE
@@ -132,6 +137,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
                 .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+        ActorRef<Command> self = context.getSelf();
+        setup.nodes().onLeaving(() -> self.tell(NodesLeft.INSTANCE));
     }
 
     /** A client that speaks to its node's kv-server. */
@@ -166,6 +173,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                 .onMessage(StopRepeating.class, this::onStopRepeating)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(PeerGone.class, this::onPeerGone)
+                .onMessage(NodesLeft.class, left -> onNodesLeft())
                 .onMessage(Tick.class, tick -> onTick())
                 .build();
     }
@@ -223,6 +231,16 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     .formerNodesAt(gone.peer().host())
                     .forEach((node, leftAtNanos) ->
                             core.onOldAddressLost(node, leftAtNanos, services.monotonicNanos()));
+        }
+        return carryOut();
+    }
+
+    /** Nobody pings a decommissioned node, so nothing would tell that it hangs. */
+    private Behavior<Command> onNodesLeft() {
+        for (NodeId node : setup.nodes().left()) {
+            if (!node.equals(setup.nodes().self())) {
+                core.onPeerLost(node, true, services.monotonicNanos());
+            }
         }
         return carryOut();
     }

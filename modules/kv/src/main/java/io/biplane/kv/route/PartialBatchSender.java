@@ -156,8 +156,9 @@ final class PartialBatchSender {
     }
 
     private boolean isAvoided(PartialBatch partial, NodeId node, long nowNanos) {
-        // A node that nobody can find answers nothing, and no connection to it can end.
-        boolean isFound = node.equals(nodes.self()) || nodes.address(node).isPresent();
+        // No connection can end to a node that nobody finds, or that has left and is not pinged.
+        boolean isFound = node.equals(nodes.self())
+                || nodes.address(node).isPresent() && !nodes.hasLeft(node);
         return !isFound
                 || peers.isAvoided(node, nowNanos)
                 || breakers.isTripped(partial.range(), node, nowNanos);

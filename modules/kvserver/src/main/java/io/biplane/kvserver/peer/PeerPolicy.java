@@ -125,7 +125,7 @@ public final class PeerPolicy implements ConnectionPolicy {
             services.emit(new KvServerChange.ConnectionRefused(refused.by(), refused.reason()));
         }
         long judges = refusedBy.values().stream()
-                .filter(each -> !each.isMisdirected())
+                .filter(each -> !each.isMisdirected() && !nodes.hasLeft(each.by()))
                 .count();
         if (refused.isForGood()
                 || !refused.isMisdirected() && 2 * judges > nodes.members().size()) {

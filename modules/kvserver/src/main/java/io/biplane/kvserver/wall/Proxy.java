@@ -102,6 +102,7 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
                 : Optional.empty();
         if (holder.isPresent()
                 && asked.to().equals(nodes.self())
+                && !nodes.hasLeft(holder.get())
                 && nodes.isConnected(holder.get(), services.transport())) {
             Forwarded request = asked.request();
             services.emit(

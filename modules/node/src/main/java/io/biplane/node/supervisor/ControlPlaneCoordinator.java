@@ -50,7 +50,6 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     private static final long USUAL_DIAL_NANOS = KvConfig.defaults().routing().dialTimeoutNanos();
 
-    private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
     /** Source: docs/reference/virtual-clusters.md §4: limit 10 min, back-off up to 10 s. */
     private static final long STOP_LIMIT_NANOS = 600_000_000_000L;
 
@@ -158,13 +157,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             TreeSet<NodeId> missing,
             TreeMap<NodeId, String> refusals,
             LeaseWait leases,
-            RoundEnd end) {}
-
-    /** What follows a round. */
-    @FunctionalInterface
-    private interface RoundEnd {
-        void on(TreeSet<NodeId> missing, TreeMap<NodeId, String> refusals);
-    }
+            Rounds.End end) {}
 
     /** A peer's question that waits for this node's own reads. */
     private static final class Own {
@@ -232,6 +225,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         } else if (request == CoordinatorPort.RefreshOwn.INSTANCE
                 || request instanceof CoordinatorPort.WaitForOneVersion) {
             refresh(question, question.tenant());
+        } else if (request == CoordinatorPort.ReadSettings.INSTANCE) {
+            readSettings(question, TenantId.SYSTEM);
         } else if (request == CoordinatorPort.WaitForSetting.INSTANCE) {
             waitForSetting(question);
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
@@ -261,9 +256,21 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 (missing, refusals) -> answer(question, Optional.empty()));
     }
 
+    /** The system's rows first: overrides then reach the server ahead of its own read. */
+    private void readSettings(CoordinatorClient.Question question, TenantId of) {
+        PeerRequest.Question rows = new PeerRequest.RefreshRows(of);
+        ask(question, List.of(setup.self()), rows, SETTING_LIMIT, (missing, refusals) -> {
+            if (missing.isEmpty() && !of.equals(question.tenant())) {
+                readSettings(question, question.tenant());
+            } else {
+                answer(question, refusal(missing, refusals));
+            }
+        });
+    }
+
     private void waitForSetting(CoordinatorClient.Question question) {
         PeerRequest.Question rows = new PeerRequest.RefreshRows(question.tenant());
-        RoundEnd end = (missing, refusals) -> answer(
+        Rounds.End end = (missing, refusals) -> answer(
                 question,
                 Optional.of(CoordinatorPort.WaitForSetting.TIMED_OUT)
                         .filter(text -> missing.contains(setup.self())));
@@ -301,25 +308,22 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     }
 
     private void awaitStopped(Again again) {
-        CoordinatorPort.AwaitStopped awaited =
-                (CoordinatorPort.AwaitStopped) again.question().request();
-        List<NodeId> live =
-                setup.nodes().members().stream().filter(setup.isLive()).toList();
-        PeerRequest.IsUp isUp = new PeerRequest.IsUp(awaited.tenant());
-        ask(again.question(), live, isUp, ASK_LIMIT, (missing, refusals) -> {
-            boolean isDown = missing.isEmpty() && refusals.size() == live.size();
-            long now = setup.services().monotonicNanos();
-            if (isDown) {
-                answer(again.question(), Optional.empty());
-            } else if (now >= again.untilNanos()) {
-                answer(
-                        again.question(),
-                        Optional.of("timed out waiting for the service to stop on all nodes"));
-            } else {
-                timers.startSingleTimer(
-                        again.question(), again, Duration.ofNanos(again.backoffNanos()));
-            }
-        });
+        CoordinatorClient.Question question = again.question();
+        TenantId tenant = ((CoordinatorPort.AwaitStopped) question.request()).tenant();
+        Rounds asking = (nodes, what, limit, end) -> ask(question, nodes, what, limit, end);
+        new StopCheck(tenant, setup.nodes(), setup.isLive(), asking)
+                .run(isDown -> endOrRepeat(again, isDown));
+    }
+
+    private void endOrRepeat(Again again, boolean isDown) {
+        if (isDown) {
+            answer(again.question(), Optional.empty());
+        } else if (setup.services().monotonicNanos() >= again.untilNanos()) {
+            answer(again.question(), Optional.of(StopCheck.TIMED_OUT));
+        } else {
+            timers.startSingleTimer(
+                    again.question(), again, Duration.ofNanos(again.backoffNanos()));
+        }
     }
 
     private Behavior<Command> onAgain(Again again) {
@@ -339,7 +343,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             List<NodeId> nodes,
             PeerRequest.Question question,
             Duration limit,
-            RoundEnd end) {
+            Rounds.End end) {
         long id = ++lastId;
         LeaseWait leases = new LeaseWait(statement.request(), setup.clock(), setup.services());
         TreeSet<NodeId> missing = new TreeSet<>(nodes);

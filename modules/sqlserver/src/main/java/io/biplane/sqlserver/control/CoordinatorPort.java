@@ -32,6 +32,14 @@ public interface CoordinatorPort {
     }
 
     /**
+     * Reads the settings that count for the asker's own server anew, the operator's overrides too.
+     * Refused if a read takes more than ten seconds.
+     */
+    enum ReadSettings implements Request {
+        INSTANCE
+    }
+
+    /**
      * One of its settings changed: as {@link RefreshOwn}, and refused if the asker's own server has
      * not read it within ten seconds. Source: CockroachDB {@code waitForSettingUpdate}.
      */
@@ -69,7 +77,10 @@ public interface CoordinatorPort {
      */
     record ReachServers(List<NodeId> nodes) implements Request {}
 
-    /** Wait until no live node has a SQL server of the virtual cluster. */
+    /**
+     * Wait until no live node has a SQL server of the virtual cluster. One that is not live is
+     * passed over if it does not answer while the asker reaches the system's rows.
+     */
     record AwaitStopped(TenantId tenant) implements Request {}
 
     /** Asks; the answer is a refusal's text, or empty. */

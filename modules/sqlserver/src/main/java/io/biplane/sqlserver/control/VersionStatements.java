@@ -8,6 +8,7 @@ import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.error.SqlException;
@@ -240,7 +241,12 @@ public final class VersionStatements {
         return Transactions.run(
                 context.kv(),
                 transaction -> transaction.get(List.of(option)).then(values -> {
-                    String preserved = values.get(0).map(RowCodec::decodeOne).orElse("");
+                    String preserved = context.server()
+                            .settings()
+                            .override(
+                                    SettingsRegistry.instance().require(PRESERVE_DOWNGRADE.name()))
+                            .or(() -> values.get(0).map(RowCodec::decodeOne))
+                            .orElse("");
                     refuse(VersionRules.refusalToRaise(new VersionRules.Raise(
                             from, to, context.server().binary(), preserved)));
                     transaction.put(SystemTables.fence(tenant), RowCodec.encode(to.toString()));

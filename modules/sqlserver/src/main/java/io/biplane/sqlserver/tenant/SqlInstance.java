@@ -162,8 +162,8 @@ final class SqlInstance {
     private void raise(ClusterVersion target) {
         isUpgrading = true;
         context.coordinator()
-                .ask(CoordinatorPort.RefreshOwn.INSTANCE)
-                .flatMap(refreshed -> mayUpgrade()
+                .ask(CoordinatorPort.ReadSettings.INSTANCE)
+                .flatMap(late -> late.isEmpty() && mayUpgrade()
                         ? VersionStatements.raise(context, target).map(done -> true)
                         : Promise.ready(false))
                 .onComplete(outcome -> isUpgrading = false);
