@@ -18,7 +18,8 @@
  * when no server plans by what it has replaced. A statement that overlaps it sees a table as it
  * was, never one it was not, because ids are not reused and dropping a table leaves its rows to
  * garbage collection. An index is made or dropped only while its table has no rows, and in two
- * halves: queries use it only while every server keeps it.
+ * halves: queries use it only while every server keeps it. One that is left half done can always be
+ * dropped.
  *
  * <p>Thread and time: immutable values; no clock.
  *

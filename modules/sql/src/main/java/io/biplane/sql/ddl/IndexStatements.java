@@ -25,7 +25,8 @@ import java.util.function.Function;
  * <p>Servers hear of a change one after another. So an index is kept by all before any reads it,
  * and read by none before any stops to keep it. Who makes or drops one in a statement of its own
  * does the first half here, and the second when all servers know. A server that dies between them
- * leaves an index that costs writes and misleads nobody.
+ * leaves an index that costs writes and misleads nobody; that one can be dropped whatever rows
+ * there are.
  */
 final class IndexStatements {
     private final CatalogStore store;
@@ -90,6 +91,11 @@ final class IndexStatements {
             TableDescriptor changed = looks.isEmpty()
                     ? found.without(index.name())
                     : found.replacing(index.readable(false));
+            if (looks.isPresent() && !index.isReadable()) {
+                // Its first half is done. Rows that came since must not keep it for ever.
+                isHalfDone(found, index, false);
+                return Promise.ready("DROP INDEX");
+            }
             return change(transaction, found, changed, "DROP INDEX")
                     .then(tag -> isHalfDone(changed, index, false));
         });

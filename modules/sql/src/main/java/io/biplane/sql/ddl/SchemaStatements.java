@@ -91,8 +91,23 @@ public final class SchemaStatements {
         DONE,
         /** A new index cannot be used. It has gone again, unless another statement has made it. */
         LACKED_ROWS,
-        /** Another has finished the index that is being dropped: the first half was done anew. */
+        /**
+         * Another has changed the table, so servers may read the index that is to go: all have to
+         * know of the table once more.
+         */
         HALF_DONE
+    }
+
+    /**
+     * What a try of the second half has come to.
+     *
+     * @param version of the table which servers are told of next, if it is {@link Finish#HALF_DONE}
+     */
+    public record Finishing(Finish finish, long version) {}
+
+    /** The version of the table that the first half has left. */
+    public long halfDoneVersion() {
+        return indexes.halfDone().orElseThrow().table().version();
     }
 
     /**
@@ -100,10 +115,11 @@ public final class SchemaStatements {
      *
      * @param isWhole whether queries may use a new index; else it goes again, unless another has
      *     found it whole before
+     * @param known version of the table that all servers know, or a later one
      */
-    public Promise<Finish> finish(boolean isWhole, KvTransaction transaction) {
+    public Promise<Finishing> finish(boolean isWhole, long known, KvTransaction transaction) {
         IndexStatements.HalfDone half = indexes.halfDone().orElseThrow();
-        Finish usual = isWhole ? Finish.DONE : Finish.LACKED_ROWS;
+        Finishing usual = new Finishing(isWhole ? Finish.DONE : Finish.LACKED_ROWS, known);
         return store.load(transaction).map(catalog -> {
             Optional<TableDescriptor> table = catalog.table(half.table().id());
             Optional<IndexDescriptor> index = table.stream()
@@ -113,24 +129,28 @@ public final class SchemaStatements {
             // Another's index may keep rows unique, and is not this statement's to take away.
             if (half.isAdopted()
                     && !index.map(one -> isWhole || one.isReadable()).orElse(false)) {
-                return Finish.LACKED_ROWS;
+                return new Finishing(Finish.LACKED_ROWS, known);
             }
             if (index.isEmpty()) {
                 return usual;
             }
-            if (!index.get().isReadable()) {
-                store.change(
-                        transaction,
-                        half.isNew() && isWhole
-                                ? table.get().replacing(index.get().readable(true))
-                                : table.get().without(index.get().name()));
-                return usual;
+            if (index.get().isReadable()) {
+                if (half.isNew()) {
+                    return new Finishing(Finish.DONE, known);
+                }
+                TableDescriptor unread = table.get().replacing(index.get().readable(false));
+                store.change(transaction, unread);
+                return new Finishing(Finish.HALF_DONE, unread.version());
             }
-            if (half.isNew()) {
-                return Finish.DONE;
+            if (half.isNew() && isWhole) {
+                store.change(transaction, table.get().replacing(index.get().readable(true)));
+            } else if (table.get().version() == known) {
+                store.change(transaction, table.get().without(index.get().name()));
+            } else {
+                // A version in between may have had it readable.
+                return new Finishing(Finish.HALF_DONE, table.get().version());
             }
-            store.change(transaction, table.get().replacing(index.get().readable(false)));
-            return Finish.HALF_DONE;
+            return usual;
         });
     }
 

@@ -2,14 +2,18 @@ package io.biplane.sql.exec;
 
 import io.biplane.sql.error.SqlError;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * What bounds the statement that a session runs: how much memory it may take, and whether it was
- * cancelled. State: both, of the latest statement.
+ * cancelled. State: both, of the latest statement, and the changes that have no outcome yet.
  */
 public final class StatementBounds {
     private final MemoryMonitor session;
     private final int batchRows;
     private final TimeSlice slice;
+    private final List<Promise<?>> changes = new ArrayList<>();
     private MemoryMonitor memory;
     private Cancellation cancellation = new Cancellation();
 
@@ -41,6 +45,22 @@ public final class StatementBounds {
 
     public void cancel(SqlError reason) {
         cancellation.cancel(reason);
+    }
+
+    /**
+     * The statement waits for a change of several steps, which goes on if it is cancelled.
+     *
+     * @see Cancellation#orUnknown
+     */
+    public <T> Promise<T> awaitChange(String what, Promise<T> change) {
+        changes.add(change);
+        change.onComplete(outcome -> changes.remove(change));
+        return cancellation.orUnknown(what, change);
+    }
+
+    /** Whether a change of this statement or an earlier one goes on. */
+    public boolean isChanging() {
+        return !changes.isEmpty();
     }
 
     public Cancellation cancellation() {

@@ -6,6 +6,7 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.ddl.SchemaStatements.Finish;
+import io.biplane.sql.ddl.SchemaStatements.Finishing;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -20,12 +21,16 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Runs statements on tables, within the session's transaction or in one of their own. */
 final class SchemaRunner {
     /** One that is stored goes on when its statement is cancelled, as CockroachDB's jobs do. */
     static final String SCHEMA_CHANGE = "the schema change";
+
+    /** Tries of a step of the second half. Our choice: of changes that meet, one commits each. */
+    private static final int FINISHING_ATTEMPTS_MAX = 100;
 
     private final TenantSql server;
     private final KvConnection connection;
@@ -85,8 +90,7 @@ final class SchemaRunner {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
         SchemaStatements statements = new SchemaStatements(
-                server.catalogStore(),
-                table -> bounds.cancellation().orCancelled(isEmpty(table, 0)));
+                server.catalogStore(), table -> bounds.cancellation().orCancelled(isEmpty(table)));
         Promise<String> changing;
         try {
             changing = statements.change(statement, kv);
@@ -97,76 +101,83 @@ final class SchemaRunner {
             kv.rollback();
             return Promise.failed(error);
         });
-        return running.flatMap(tag -> kv.commit().map(result -> {
-                    TransactionScope.error(result).ifPresent(error -> {
-                        throw error.toException();
-                    });
-                    server.catalogCache().invalidate();
-                    return StatementResult.done(tag, work);
-                }))
-                .flatMap(done -> bounds.cancellation()
-                        .orUnknown(
-                                SCHEMA_CHANGE,
-                                controlPlane
-                                        .tellOfTables(SchemaStatements.isReplacing(statement))
-                                        .flatMap(told -> statements.isHalfDone()
-                                                ? finished(statements, done)
-                                                : Promise.ready(done))))
+        return running.flatMap(tag -> bounds.awaitChange(
+                        SCHEMA_CHANGE,
+                        commit(kv)
+                                .flatMap(stored -> controlPlane.tellOfTables(
+                                        SchemaStatements.isReplacing(statement)))
+                                .flatMap(told -> statements.isHalfDone()
+                                        ? finished(statements, statements.halfDoneVersion())
+                                        : Promise.ready(true))
+                                .map(over -> StatementResult.done(tag, work))))
                 .recover(error -> retryOrFail(statement, number, error, work));
     }
 
+    private Promise<?> commit(KvTransaction kv) {
+        return kv.commit().then(result -> {
+            TransactionScope.error(result).ifPresent(error -> {
+                throw error.toException();
+            });
+            server.catalogCache().invalidate();
+        });
+    }
+
     /** Whether {@code table} has no rows now. */
-    private Promise<Boolean> isEmpty(TableDescriptor table, int number) {
-        return look(kv -> statements().isEmpty(table, kv), number);
+    private Promise<Boolean> isEmpty(TableDescriptor table) {
+        return look(kv -> statements().isEmpty(table, kv), this::mayRetry, 0);
     }
 
     /** Asks in a transaction that only reads; a read may be in doubt like any other. */
-    private Promise<Boolean> look(Function<KvTransaction, Promise<Boolean>> question, int number) {
+    private Promise<Boolean> look(
+            Function<KvTransaction, Promise<Boolean>> question,
+            BiPredicate<Integer, SqlError> mayRetry,
+            int number) {
         KvTransaction look = connection.begin(TxnOptions.implicit(true, number));
         Promise<Boolean> found = question.apply(look);
         found.onComplete(outcome -> look.rollback());
-        return found.recover(error ->
-                mayRetry(number, error) ? look(question, number + 1) : Promise.failed(error));
+        return found.recover(error -> mayRetry.test(number, error)
+                ? look(question, mayRetry, number + 1)
+                : Promise.failed(error));
     }
 
     /**
      * All servers know of the first half. A new index lacks the rows that came before: then it goes
      * again. What fails here must not make a second one, nor say that nothing was done.
      */
-    private Promise<StatementResult> finished(SchemaStatements statements, StatementResult done) {
-        return look(statements::isWhole, 0)
-                .flatMap(isWhole -> finish(statements, isWhole, 0)
+    private Promise<Boolean> finished(SchemaStatements statements, long known) {
+        return look(statements::isWhole, SchemaRunner::mayRetryToFinish, 0)
+                .flatMap(isWhole -> finish(statements, isWhole, known, 0)
                         .flatMap(finish -> controlPlane.tellOfTables(true).map(told -> finish)))
                 .recover(error -> Promise.failed(
                         SqlError.of(SqlState.STATEMENT_COMPLETION_UNKNOWN, error.message())))
-                .flatMap(finish -> {
-                    if (finish == Finish.LACKED_ROWS) {
+                .flatMap(tried -> {
+                    if (tried.finish() == Finish.LACKED_ROWS) {
                         throw Unsupported.INDEX_WITH_ROWS.at(0, "CREATE INDEX").toException();
                     }
-                    return finish == Finish.HALF_DONE
-                            ? finished(statements, done)
-                            : Promise.ready(done);
+                    return tried.finish() == Finish.HALF_DONE
+                            ? finished(statements, tried.version())
+                            : Promise.ready(true);
                 });
     }
 
-    private Promise<Finish> finish(SchemaStatements statements, boolean isWhole, int number) {
+    private Promise<Finishing> finish(
+            SchemaStatements statements, boolean isWhole, long known, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
         return statements
-                .finish(isWhole, kv)
+                .finish(isWhole, known, kv)
                 .recover(error -> {
                     kv.rollback();
                     return Promise.failed(error);
                 })
-                .flatMap(finish -> kv.commit().map(result -> {
-                    TransactionScope.error(result).ifPresent(error -> {
-                        throw error.toException();
-                    });
-                    server.catalogCache().invalidate();
-                    return finish;
-                }))
-                .recover(error -> mayRetry(number, error)
-                        ? finish(statements, isWhole, number + 1)
+                .flatMap(finish -> commit(kv).map(stored -> finish))
+                .recover(error -> mayRetryToFinish(number, error)
+                        ? finish(statements, isWhole, known, number + 1)
                         : Promise.failed(error));
+    }
+
+    /** The second half is no longer the client's: it goes on whatever has become of its session. */
+    private static boolean mayRetryToFinish(int number, SqlError error) {
+        return error.isRetryable() && number + 1 < FINISHING_ATTEMPTS_MAX;
     }
 
     private boolean mayRetry(int number, SqlError error) {

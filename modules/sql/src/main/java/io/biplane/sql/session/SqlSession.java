@@ -273,6 +273,11 @@ public final class SqlSession {
         return isBusy;
     }
 
+    /** Whether a change of schema or control plane goes on, also one whose statement is over. */
+    public boolean isChanging() {
+        return bounds.isChanging();
+    }
+
     /** A session variable's value, for start-up packets and logs; fails with 42704. */
     public String variable(String name) {
         return variables.value(name);

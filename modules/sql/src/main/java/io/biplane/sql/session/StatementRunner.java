@@ -12,7 +12,6 @@ import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
-import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
@@ -202,13 +201,12 @@ final class StatementRunner {
             });
             return StatementResult.done("COMMIT", work);
         });
-        Cancellation cancellation = bounds.cancellation();
         return hasChangedCatalog
-                ? cancellation.orUnknown(
+                ? bounds.awaitChange(
                         SchemaRunner.SCHEMA_CHANGE,
                         committed.flatMap(
                                 done -> controlPlane.tellOfTables(hasReplaced).map(told -> done)))
-                : transaction.await(kv, committed, cancellation);
+                : transaction.await(kv, committed, bounds.cancellation());
     }
 
     Promise<StatementResult> rollback(WorkCounters work) {
@@ -286,7 +284,7 @@ final class StatementRunner {
         statement.check();
         Promise<ControlReply> submitted = controlPlane.submit(statement);
         return (statement.isChange()
-                        ? bounds.cancellation().orUnknown(statement.tag(), submitted)
+                        ? bounds.awaitChange(statement.tag(), submitted)
                         : bounds.cancellation().orCancelled(submitted))
                 .map(reply -> controlResult(statement, reply, work));
     }

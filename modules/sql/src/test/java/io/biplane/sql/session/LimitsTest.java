@@ -172,7 +172,7 @@ class LimitsTest {
     }
 
     @Test
-    void when_aSchemaChangeIsCancelledAtAnyStep_then_itFailsOnlyIfItIsNotStored() {
+    void when_aSchemaChangeIsCancelledAtAnyStep_then_itSaysItWasCancelledOnlyIfItIsNotStored() {
         MemoryKv store = MemoryKv.deferred();
         TestServer slow = TestServer.over(store);
         SqlSession client = slow.session();
@@ -185,11 +185,13 @@ class LimitsTest {
             }
             wasOver = running.isComplete();
             client.cancel();
-            boolean isDone = slow.finish(running).isSuccess();
+            String code =
+                    slow.finish(running).error().map(error -> error.code()).orElse("");
             store.runPending();
-            assertThat(slow.run(client, "SELECT k FROM t" + steps).isSuccess())
+            boolean isStored = slow.run(client, "SELECT k FROM t" + steps).isSuccess();
+            assertThat(code)
                     .as("after %d steps", steps)
-                    .isEqualTo(isDone);
+                    .isEqualTo(wasOver ? "" : isStored ? "40003" : "57014");
         }
     }
 

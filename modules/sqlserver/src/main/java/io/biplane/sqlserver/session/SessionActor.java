@@ -222,7 +222,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** Starts what waits, as long as nothing runs; ends when draining and nothing is open. */
     private Behavior<SessionProtocol.Command> proceed() {
         while (true) {
-            boolean isAtRest = session.isAtRest() && !kv.isCommitting();
+            boolean isAtRest = session.isAtRest() && !hasUnfinished();
             StatementQueue.Next next = queue.next(session.isBusy(), isAtRest);
             if (next instanceof StatementQueue.Begin begin) {
                 start(begin.statement());
@@ -296,23 +296,27 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         client.events()
                 .tell(new SessionProtocol.Closed(
                         end.sqlState(), end.message(), queue.lastBegunRequestId()));
-        boolean hasGivenUpCommit = !session.isBusy() && kv.isCommitting();
+        boolean goesOn = !session.isBusy() && hasUnfinished();
         Behavior<SessionProtocol.Command> stopped = end(end.sqlState());
         // The limit of a drain waits for nothing.
-        return hasGivenUpCommit && !end.sqlState().equals(SHUTDOWN) ? lingering(stopped) : stopped;
+        return goesOn && !end.sqlState().equals(SHUTDOWN) ? lingering(stopped) : stopped;
     }
 
     /**
      * The client is gone. A commit is seen to its outcome, for which schema changes wait, and a
-     * schema change to its end.
+     * change of schema or control plane to its end.
      */
     private Behavior<SessionProtocol.Command> onClose() {
         Behavior<SessionProtocol.Command> stopped = end("client");
-        if (!kv.isCommitting() && !coordinator.isAsking()) {
+        if (!hasUnfinished()) {
             return stopped;
         }
         session.cancel();
         return lingering(stopped);
+    }
+
+    private boolean hasUnfinished() {
+        return kv.isCommitting() || session.isChanging();
     }
 
     /** Takes answers until none is missing, or the limit of a drain; its own timers end nothing. */

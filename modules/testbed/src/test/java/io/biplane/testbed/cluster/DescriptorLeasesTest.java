@@ -333,6 +333,34 @@ class DescriptorLeasesTest {
         assertThat(second.execute(create).error().map(SqlError::code)).contains("0A000");
         assertThat(second.execute("INSERT INTO t VALUES (2, 'a')").error().map(SqlError::code))
                 .contains("23505");
+
+        seconds(second, "DROP INDEX by_v", "INSERT INTO t VALUES (2, 'a')");
+    }
+
+    /** The first drop sleeps through a version in which n3 reads the index, and n3 keeps that. */
+    @Test
+    void when_aLateDropMeetsTheFirstHalfOfAnother_then_itWaitsAgain() {
+        TestClient second = on("n2", "c3");
+        TestClient writer = on("n2", "c4");
+        seconds(changer, "CREATE INDEX by_v ON t (v)");
+        ActiveFault stuck = stall("");
+        changer.send("DROP INDEX by_v");
+        test.runFor(1);
+        ActiveFault late = test.cluster
+                .node("n1")
+                .host()
+                .begin(new HostFault.StalledActor("/user/virtual-clusters/main/session-1"));
+        stuck.end();
+        seconds(second, "CREATE INDEX IF NOT EXISTS by_v ON t (v)");
+        assertThat(reads(user)).isTrue();
+        stall("");
+        second.send("DROP INDEX by_v");
+        test.runFor(1);
+        late.end();
+        test.runFor(2);
+        seconds(writer, "INSERT INTO t VALUES (1, 'a')");
+
+        assertThat(user.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasSize(1);
     }
 
     /** The server on n1 is stuck from when it reads the index; it would miss the row. */
