@@ -190,7 +190,7 @@ final class LastingFaults {
             selfEnded.bringBack(
                     selfEnded.since(0),
                     "everything is healed",
-                    firing.progress(),
+                    firing,
                     firing.progress()::complete);
         }
     }
@@ -357,7 +357,7 @@ final class LastingFaults {
                     true,
                     node -> isKeptDown(node) || hasDiskFaultSince(node, endedAtNanos),
                     why,
-                    progress);
+                    ended.firing());
         } else {
             selfEnded.bringBackLate(
                     world.clusters().nodes(),
@@ -366,10 +366,10 @@ final class LastingFaults {
                             || lasting.values().stream()
                                     .anyMatch(fault -> fault.danger() == Danger.CLOCKS),
                     why,
-                    progress);
+                    ended.firing());
         }
         selfEnded.bringBack(
-                selfEnded.release(due, this::isKeptDown), why, progress, progress::complete);
+                selfEnded.release(due, this::isKeptDown), why, ended.firing(), progress::complete);
     }
 
     /**

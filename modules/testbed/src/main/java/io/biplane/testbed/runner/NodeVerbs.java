@@ -215,7 +215,7 @@ final class NodeVerbs {
     /** Gives each node a new process. */
     private void roll(Optional<ClusterVersion> version, Firing firing, Each booting) {
         List<Location> down = locations(firing).stream()
-                .filter(node -> isDown(node.machine()))
+                .filter(node -> hasNoProcess(node.machine()))
                 .toList();
         if (down.isEmpty() || firing.nodes().size() == 1) {
             withinBudget(locations(firing), firing, booting);
@@ -382,16 +382,19 @@ final class NodeVerbs {
     }
 
     /** Goes on when the nodes, which have just been started, are up or will not be. */
-    private void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
+    void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
         List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
-        awaitUp(nodes, () -> {
+        waiting.until(starts.areOver(nodes), () -> {
             for (DisruptedNode one : started) {
                 SimNode node = one.machine();
                 if (one.isDrainedEarly()) {
                     firing.missed(
                             StepOutcome.Ending.OVERLAPPED,
                             "another step drained " + node.name() + " amid its start");
-                } else if (isDown(node) && node.refusal().isEmpty() && !one.isKept()) {
+                } else if ((isDown(node) || Starts.areUnderWay(List.of(node)))
+                        && node.refusal().isEmpty()
+                        && !one.isKept()) {
+                    // Whoever has started its present process answers for that one.
                     firing.missed(
                             StepOutcome.Ending.OVERLAPPED,
                             "another step ended " + node.name() + " amid its start");
@@ -413,8 +416,9 @@ final class NodeVerbs {
         disruption.onEnd(() -> {
             // One that ended itself, or that another step has had since, is none of this step's.
             List<Location> gone = disruption.nodes().stream()
-                    .filter(node ->
-                            node.machine().isRunning() || isDown(node.machine()) && node.isKept())
+                    .filter(node -> node.machine().isRunning()
+                            ? !node.machine().isAskedToDrain()
+                            : isDown(node.machine()) && node.isKept())
                     .map(DisruptedNode::node)
                     .toList();
             gone.stream()
@@ -435,21 +439,20 @@ final class NodeVerbs {
 
     /** Whether a machine has a node whose process somebody has ended. */
     private boolean isDown(SimNode machine) {
-        return !machine.isRunning()
-                && machine.endedItself().isEmpty()
-                && world.clusters().nodes().contains(machine);
+        return hasNoProcess(machine) && machine.endedItself().isEmpty();
     }
 
-    /** Goes on once each node serves or will not, or neither happened for too long. */
-    void awaitUp(List<Location> nodes, Runnable next) {
-        waiting.until(starts.areOver(nodes), next);
+    private boolean hasNoProcess(SimNode machine) {
+        return !machine.isRunning() && world.clusters().nodes().contains(machine);
     }
 
     private void judge(SimNode node, Optional<Refusal> refusal, Firing firing) {
         VerbExecutor.Progress progress = firing.progress();
         String name = firing.demand();
         Optional<String> refused = node.refusal();
+        boolean isSuccessor = node.id().filter(node.wipedNodes()::contains).isPresent();
         if (refusal.isEmpty()
+                && !isSuccessor
                 && !Availability.members(world.clusters().of(node.name())).contains(node)) {
             refused.ifPresent(text -> firing.staysDown(node.name() + " is decommissioned"));
             return;

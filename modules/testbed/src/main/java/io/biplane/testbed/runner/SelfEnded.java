@@ -4,6 +4,7 @@ import io.biplane.kernel.trace.StateChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.runner.VerbExecutor.Firing;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ final class SelfEnded {
             boolean isOverDisk,
             Predicate<SimNode> isKeptDown,
             String why,
-            VerbExecutor.Progress progress) {
+            Firing firing) {
         for (SimNode node : machines) {
             node.onSelfEnd(() -> {
                 if (node.isRunning() || node.hasEndedOverDisk() != isOverDisk) {
@@ -84,23 +85,23 @@ final class SelfEnded {
                 if (isKeptDown.test(node)) {
                     keptDown.add(node);
                 } else {
-                    bringBack(List.of(node), why, progress, () -> {});
+                    bringBack(List.of(node), why, firing, () -> {});
                 }
             });
         }
     }
 
     /** Starts them; goes on once each serves, or has ended again. */
-    void bringBack(List<SimNode> ended, String why, VerbExecutor.Progress progress, Runnable next) {
+    void bringBack(List<SimNode> ended, String why, Firing firing, Runnable next) {
         if (ended.isEmpty()) {
             next.run();
             return;
         }
         for (SimNode node : ended) {
-            progress.note(node.name() + " is started again: " + why);
+            firing.progress().note(node.name() + " is started again: " + why);
             node.boot();
         }
-        nodes.awaitUp(ended.stream().map(SimNode::location).toList(), next);
+        nodes.judgeStart(ended.stream().map(SimNode::location).toList(), firing, next);
     }
 
     /** For a note; empty unless the change says that a node ends itself. */

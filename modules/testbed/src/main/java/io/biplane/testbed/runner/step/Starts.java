@@ -1,7 +1,11 @@
 package io.biplane.testbed.runner.step;
 
+import io.biplane.base.id.NodeId;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
+import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -10,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Says how long a step waits for the nodes that it has started (docs/decisions/0368).
@@ -84,16 +89,46 @@ public record Starts(
                 || one.isDrainedEarly();
     }
 
-    /** By a fault of its own machine, or by faults that leave no majority whole. */
+    /**
+     * By a fault of its own machine, or by faults that leave no majority whole: of the nodes, or of
+     * the voters of a range that a start needs.
+     */
     private boolean isHindered(SimNode node, Set<String> faulty) {
-        List<SimNode> members = Availability.members(clusters.of(node.name()));
-        long hit = members.stream().filter(one -> faulty.contains(one.name())).count();
-        long gone = members.stream()
-                .filter(one -> !one.isRunning() && !faulty.contains(one.name()))
+        if (!node.isRunning() || faulty.isEmpty()) {
+            return false;
+        }
+        SimCluster cluster = clusters.of(node.name());
+        List<SimNode> members = Availability.members(cluster);
+        return faulty.contains(node.name())
+                || lacksMajority(members, members.size(), faulty)
+                || Stream.of(
+                                cluster.metaRange(),
+                                cluster.livenessRange(),
+                                cluster.systemTablesRange())
+                        .anyMatch(range -> lacksQuorum(cluster, range, faulty));
+    }
+
+    private static boolean lacksQuorum(
+            SimCluster cluster, RangeDescriptor range, Set<String> faulty) {
+        List<NodeId> voters = range.replicas().stream()
+                .filter(ReplicaDescriptor::isVoter)
+                .map(ReplicaDescriptor::node)
+                .toList();
+        List<SimNode> machines = voters.stream()
+                .flatMap(id ->
+                        cluster.nodeOf(id).filter(one -> !one.wipedNodes().contains(id)).stream())
+                .toList();
+        return lacksMajority(machines, voters.size(), faulty);
+    }
+
+    /** @param count how many there are, with those that have no machine any more */
+    private static boolean lacksMajority(List<SimNode> machines, int count, Set<String> faulty) {
+        long hit = machines.stream().filter(one -> faulty.contains(one.name())).count();
+        long whole = machines.stream()
+                .filter(one -> one.isRunning() && !faulty.contains(one.name()))
                 .count();
         // Those that are down for good may leave no majority by themselves: then no wait helps.
-        boolean lacksMajority = 2 * gone < members.size() && 2 * (gone + hit) >= members.size();
-        return node.isRunning() && (faulty.contains(node.name()) || lacksMajority);
+        return 2 * whole <= count && 2 * (whole + hit) > count;
     }
 
     /** Whether there are nodes, and each runs and does not serve yet. */
