@@ -136,9 +136,14 @@ public final class AddressBook {
         listeners.add(listener);
     }
 
-    /** The same whenever a node is first known to have left. */
-    public void onLeaving(Runnable listener) {
+    /**
+     * The same whenever a node is first known to have left.
+     *
+     * @return what takes the listener off again
+     */
+    public Runnable onLeaving(Runnable listener) {
         leavings.add(listener);
+        return () -> leavings.remove(listener);
     }
 
     /** All other nodes that have not left the cluster, in order; also those that are down. */

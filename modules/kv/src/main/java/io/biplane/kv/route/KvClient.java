@@ -2,6 +2,7 @@ package io.biplane.kv.route;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -108,6 +109,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
 
     private final KvClientSetup setup;
     private final HostServices services;
+    private final Runnable stopListening;
     private final ActorRef<KvServerProtocol.Route> kvServer;
     private final TimerScheduler<Command> timers;
     private final ActorRef<BatchAnswer> answers;
@@ -138,7 +140,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         services.transport()
                 .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
         ActorRef<Command> self = context.getSelf();
-        setup.nodes().onLeaving(() -> self.tell(NodesLeft.INSTANCE));
+        this.stopListening = setup.nodes().onLeaving(() -> self.tell(NodesLeft.INSTANCE));
     }
 
     /** A client that speaks to its node's kv-server. */
@@ -175,6 +177,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                 .onMessage(PeerGone.class, this::onPeerGone)
                 .onMessage(NodesLeft.class, left -> onNodesLeft())
                 .onMessage(Tick.class, tick -> onTick())
+                .onSignal(PostStop.class, stopped -> onPostStop())
                 .build();
     }
 
@@ -243,6 +246,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
             }
         }
         return carryOut();
+    }
+
+    private Behavior<Command> onPostStop() {
+        stopListening.run();
+        return this;
     }
 
     private Behavior<Command> onTick() {

@@ -223,6 +223,7 @@ final class PartialBatchSender {
         }
         Attempts.Attempt attempt = found.get();
         peers.answered(attempt.target());
+        peers.judged(attempt.target(), answer.reply() instanceof BatchReply.Unauthorized);
         breakers.answered(attempt.range(), attempt.target(), nowNanos);
         PartialBatch partial = partials.get(attempt.partialId());
         answer.fresher().ifPresent(cache::learn);

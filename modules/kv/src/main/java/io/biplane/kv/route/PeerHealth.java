@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -26,6 +27,9 @@ final class PeerHealth {
     /** Silent nodes, and when each may be asked again. */
     private final TreeMap<NodeId, Long> silentUntilNanos = new TreeMap<>();
 
+    /** Nodes that have last turned this client's virtual cluster away. */
+    private final TreeSet<NodeId> refusing = new TreeSet<>();
+
     PeerHealth(ToIntFunction<NodeId> distance, long probeNanos, Predicate<NodeId> isConnected) {
         this.distance = distance;
         this.probeNanos = probeNanos;
@@ -34,6 +38,18 @@ final class PeerHealth {
 
     void answered(NodeId node) {
         silentUntilNanos.remove(node);
+    }
+
+    /**
+     * Takes note of whether a node's answer lets this virtual cluster in. One that is cut from the
+     * control plane may not have heard that its service runs.
+     */
+    void judged(NodeId node, boolean isRefusal) {
+        if (isRefusal) {
+            refusing.add(node);
+        } else {
+            refusing.remove(node);
+        }
     }
 
     void silent(NodeId node, long nowNanos) {
@@ -58,7 +74,7 @@ final class PeerHealth {
         silentUntilNanos.computeIfPresent(node, (key, until) -> nowNanos + probeNanos);
     }
 
-    /** Nearest first; silent ones last. */
+    /** Nearest first; then those that have refused, and silent ones last. */
     void sortByPreference(List<NodeId> nodes) {
         nodes.sort(byPreference);
     }
@@ -70,6 +86,9 @@ final class PeerHealth {
             if (bySilence != 0) {
                 return bySilence;
             }
+        }
+        if (refusing.contains(one) != refusing.contains(other)) {
+            return refusing.contains(one) ? 1 : -1;
         }
         int byDistance = Integer.compare(distance.applyAsInt(one), distance.applyAsInt(other));
         return byDistance != 0 ? byDistance : one.compareTo(other);

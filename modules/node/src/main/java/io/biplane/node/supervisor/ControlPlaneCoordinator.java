@@ -226,7 +226,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
                 || request instanceof CoordinatorPort.WaitForOneVersion) {
             refresh(question, question.tenant());
         } else if (request == CoordinatorPort.ReadSettings.INSTANCE) {
-            readSettings(question, TenantId.SYSTEM);
+            readSettings(question, new PeerRequest.RefreshNode());
         } else if (request == CoordinatorPort.WaitForSetting.INSTANCE) {
             waitForSetting(question);
         } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
@@ -257,11 +257,10 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     }
 
     /** The system's rows first: overrides then reach the server ahead of its own read. */
-    private void readSettings(CoordinatorClient.Question question, TenantId of) {
-        PeerRequest.Question rows = new PeerRequest.RefreshRows(of);
+    private void readSettings(CoordinatorClient.Question question, PeerRequest.Question rows) {
         ask(question, List.of(setup.self()), rows, SETTING_LIMIT, (missing, refusals) -> {
-            if (missing.isEmpty() && !of.equals(question.tenant())) {
-                readSettings(question, question.tenant());
+            if (missing.isEmpty() && rows instanceof PeerRequest.RefreshNode) {
+                readSettings(question, new PeerRequest.RefreshRows(question.tenant()));
             } else {
                 answer(question, refusal(missing, refusals));
             }
@@ -419,6 +418,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         PeerRequest.Question question = request.question();
         if (question instanceof PeerRequest.RefreshRows refresh) {
             refreshOwn(request, refresh.tenant());
+        } else if (question instanceof PeerRequest.RefreshNode) {
+            setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
         } else if (question instanceof PeerRequest.Validate validate) {
             reply(request, VersionRules.refusalByNode(setup.binary(), validate.to()));
         } else if (question instanceof PeerRequest.Bump bump) {

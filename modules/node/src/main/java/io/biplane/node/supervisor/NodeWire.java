@@ -15,6 +15,7 @@ import io.biplane.node.supervisor.PeerRequest.Answer;
 import io.biplane.node.supervisor.PeerRequest.Bump;
 import io.biplane.node.supervisor.PeerRequest.IsUp;
 import io.biplane.node.supervisor.PeerRequest.Question;
+import io.biplane.node.supervisor.PeerRequest.RefreshNode;
 import io.biplane.node.supervisor.PeerRequest.RefreshRows;
 import io.biplane.node.supervisor.PeerRequest.Validate;
 
@@ -52,6 +53,7 @@ public final class NodeWire {
     private static final int VALIDATE = 2;
     private static final int BUMP = 3;
     private static final int IS_UP = 4;
+    private static final int REFRESH_NODE = 5;
 
     private NodeWire() {}
 
@@ -69,6 +71,8 @@ public final class NodeWire {
             out.u8(BUMP).clusterVersion(bump.to());
         } else if (question instanceof IsUp isUp) {
             out.u8(IS_UP).varint(isUp.tenant().value());
+        } else if (question instanceof RefreshNode) {
+            out.u8(REFRESH_NODE);
         } else {
             throw InvariantViolation.noCase(question);
         }
@@ -82,6 +86,7 @@ public final class NodeWire {
             case REFRESH_ROWS -> new RefreshRows(new TenantId(in.varint()));
             case VALIDATE -> new Validate(in.clusterVersion());
             case BUMP -> new Bump(in.clusterVersion());
+            case REFRESH_NODE -> new RefreshNode();
             case IS_UP -> new IsUp(new TenantId(in.varint()));
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no question of kind " + kind);

@@ -24,6 +24,9 @@ record PeerRequest(long id, Question question, ActorRef<Answer> replyTo)
     /** Rows of a virtual cluster changed: read them now. */
     record RefreshRows(TenantId tenant) implements Question {}
 
+    /** Read the system's rows now; your system SQL server need not. */
+    record RefreshNode() implements Question {}
+
     /** Does your binary know this version? */
     record Validate(ClusterVersion to) implements Question {}
 

@@ -49,7 +49,7 @@ record StopCheck(TenantId tenant, AddressBook nodes, Predicate<NodeId> isLive, R
     private void passOver(List<NodeId> notLive, Consumer<Boolean> verdict) {
         Rounds.End end = (silent, down) -> verdict.accept(
                 silent.size() + down.size() == notLive.size() && silent.stream().noneMatch(isLive));
-        PeerRequest.Question read = new PeerRequest.RefreshRows(TenantId.SYSTEM);
+        PeerRequest.Question read = new PeerRequest.RefreshNode();
         rounds.ask(List.of(nodes.self()), read, READ_LIMIT, (late, refusals) -> {
             if (late.isEmpty()) {
                 rounds.ask(notLive, new PeerRequest.IsUp(tenant), NOT_LIVE_LIMIT, end);

@@ -43,7 +43,8 @@ public final class Cancellation {
                         ? change
                         : Promise.failed(SqlError.of(
                                 SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                                error.message() + "; " + what + " goes on in the background")));
+                                error.message() + "; " + what
+                                        + " goes on in the background and may fail")));
     }
 
     /** What comes first: {@code promise}, or the cancellation. */

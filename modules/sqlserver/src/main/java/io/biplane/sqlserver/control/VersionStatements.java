@@ -236,15 +236,30 @@ public final class VersionStatements {
     /** Refuses if downgrades are preserved by now; from here on they cannot be. */
     private static Promise<?> fence(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
+        if (override(context).isEmpty()) {
+            return storeFence(context, from, to);
+        }
+        // An override that has been taken back must not hide the virtual cluster's own hold.
+        return context.coordinator()
+                .ask(CoordinatorPort.ReadSettings.INSTANCE)
+                .map(Transactions::done)
+                .flatMap(read -> storeFence(context, from, to));
+    }
+
+    private static Optional<String> override(ControlContext context) {
+        return context.server()
+                .settings()
+                .override(SettingsRegistry.instance().require(PRESERVE_DOWNGRADE.name()));
+    }
+
+    private static Promise<?> storeFence(
+            ControlContext context, ClusterVersion from, ClusterVersion to) {
         TenantId tenant = context.server().tenant();
         Key option = SystemTables.setting(tenant, SettingNames.PRESERVE_DOWNGRADE);
         return Transactions.run(
                 context.kv(),
                 transaction -> transaction.get(List.of(option)).then(values -> {
-                    String preserved = context.server()
-                            .settings()
-                            .override(
-                                    SettingsRegistry.instance().require(PRESERVE_DOWNGRADE.name()))
+                    String preserved = override(context)
                             .or(() -> values.get(0).map(RowCodec::decodeOne))
                             .orElse("");
                     refuse(VersionRules.refusalToRaise(new VersionRules.Raise(

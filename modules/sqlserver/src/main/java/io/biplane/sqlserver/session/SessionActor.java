@@ -149,7 +149,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 .onMessageEquals(
                         SessionProtocol.StatementTimedOut.INSTANCE,
                         () -> onCancel(session::timeOut))
-                .onMessageEquals(SessionProtocol.Close.INSTANCE, this::onClose)
+                .onMessageEquals(SessionProtocol.Close.INSTANCE, () -> endWithoutClient("client"))
                 .onMessageEquals(SessionProtocol.Drain.INSTANCE, this::onDrain)
                 .onMessage(SessionProtocol.End.class, this::onEnd)
                 .onSignal(PostStop.class, stopped -> onPostStop())
@@ -296,18 +296,16 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         client.events()
                 .tell(new SessionProtocol.Closed(
                         end.sqlState(), end.message(), queue.lastBegunRequestId()));
-        boolean goesOn = !session.isBusy() && hasUnfinished();
-        Behavior<SessionProtocol.Command> stopped = end(end.sqlState());
         // The limit of a drain waits for nothing.
-        return goesOn && !end.sqlState().equals(SHUTDOWN) ? lingering(stopped) : stopped;
+        return end.sqlState().equals(SHUTDOWN) ? end(SHUTDOWN) : endWithoutClient(end.sqlState());
     }
 
     /**
-     * The client is gone. A commit is seen to its outcome, for which schema changes wait, and a
-     * change of schema or control plane to its end.
+     * A commit is seen to its outcome, for which schema changes wait, and a change of schema or
+     * control plane to its end.
      */
-    private Behavior<SessionProtocol.Command> onClose() {
-        Behavior<SessionProtocol.Command> stopped = end("client");
+    private Behavior<SessionProtocol.Command> endWithoutClient(String reason) {
+        Behavior<SessionProtocol.Command> stopped = end(reason);
         if (!hasUnfinished()) {
             return stopped;
         }

@@ -399,6 +399,25 @@ class DescriptorLeasesTest {
                 .contains("57014");
     }
 
+    @Test
+    void when_keepAliveEndsTheSessionOfAChange_then_itsIndexIsFinished() {
+        seconds(changer, "SET CLUSTER SETTING server.sql_tcp_keep_alive.interval = '1s'");
+        test.runFor(11);
+        TestClient lost = test.client("c3");
+        test.sim.network().endpoint("c3").connectPerSession();
+        lost.connect("n1", "main");
+        test.cluster.node("n3").kill();
+        lost.send("CREATE INDEX by_v ON t (v)");
+        test.runFor(1);
+        test.changes.clear();
+        test.sim.network().isolate("c3");
+        test.runFor(10);
+        assertThat(test.changes("session.closed")).hasSize(1);
+        test.runFor(35);
+
+        assertThat(reads(changer)).isTrue();
+    }
+
     private TestClient on(String node, String name) {
         TestClient client = test.client(name);
         client.connect(node, "main");
