@@ -223,7 +223,7 @@ final class PartialBatchSender {
         }
         Attempts.Attempt attempt = found.get();
         peers.answered(attempt.target());
-        peers.judged(attempt.target(), answer.reply() instanceof BatchReply.Unauthorized);
+        peers.judged(attempt.target(), answer.reply() instanceof BatchReply.Unauthorized, nowNanos);
         breakers.answered(attempt.range(), attempt.target(), nowNanos);
         PartialBatch partial = partials.get(attempt.partialId());
         answer.fresher().ifPresent(cache::learn);

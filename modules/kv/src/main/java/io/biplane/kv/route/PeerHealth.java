@@ -19,6 +19,9 @@ import java.util.function.ToIntFunction;
  * {@code rpc/peer.go} (breaker with probe), docs/reference/operations.md §1.
  */
 final class PeerHealth {
+    /** A node that reaches the control plane reads its rows so often (docs/decisions/0062). */
+    private static final long NEWS_NANOS = 1_000_000_000L;
+
     private final ToIntFunction<NodeId> distance;
     private final long probeNanos;
     private final Predicate<NodeId> isConnected;
@@ -27,7 +30,10 @@ final class PeerHealth {
     /** Silent nodes, and when each may be asked again. */
     private final TreeMap<NodeId, Long> silentUntilNanos = new TreeMap<>();
 
-    /** Nodes that have last turned this client's virtual cluster away. */
+    /** Since when nodes have done nothing but turn this client's virtual cluster away. */
+    private final TreeMap<NodeId, Long> refusingSinceNanos = new TreeMap<>();
+
+    /** Those of them that have done so for longer than news takes. */
     private final TreeSet<NodeId> refusing = new TreeSet<>();
 
     PeerHealth(ToIntFunction<NodeId> distance, long probeNanos, Predicate<NodeId> isConnected) {
@@ -44,11 +50,13 @@ final class PeerHealth {
      * Takes note of whether a node's answer lets this virtual cluster in. One that is cut from the
      * control plane may not have heard that its service runs.
      */
-    void judged(NodeId node, boolean isRefusal) {
-        if (isRefusal) {
-            refusing.add(node);
-        } else {
+    void judged(NodeId node, boolean isRefusal, long nowNanos) {
+        if (!isRefusal) {
+            refusingSinceNanos.remove(node);
             refusing.remove(node);
+        } else if (nowNanos - refusingSinceNanos.computeIfAbsent(node, key -> nowNanos)
+                >= NEWS_NANOS) {
+            refusing.add(node);
         }
     }
 
