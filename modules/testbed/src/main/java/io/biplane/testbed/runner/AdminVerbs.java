@@ -27,6 +27,7 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.DecommissionCheck;
 import io.biplane.testbed.runner.step.HandOvers;
 import io.biplane.testbed.runner.step.StepEffects;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.Starts;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lasting faults in force, and what ends them: the {@code for} of their own step, {@code heal},
@@ -235,10 +237,17 @@ final class LastingFaults {
         return lasting.values().stream()
                 .filter(fault -> isMeant.test(fault.firing().step()))
                 .filter(fault -> !showsInPowerLoss(fault.firing().step().verb()))
-                .flatMap(fault -> fault.firing().sides().stream())
-                .flatMap(List::stream)
+                .flatMap(this::machines)
                 .filter(name -> !down.contains(name))
                 .toList();
+    }
+
+    /** A wrong clock may take healthy nodes along. */
+    private Stream<String> machines(Lasting fault) {
+        Stream<String> own = fault.firing().sides().stream().flatMap(List::stream);
+        return fault.danger() == Danger.CLOCKS
+                ? Stream.concat(own, selfEnded.overClocksSince(fault.fault().sinceNanos()))
+                : own;
     }
 
     private static boolean showsInPowerLoss(Verb verb) {

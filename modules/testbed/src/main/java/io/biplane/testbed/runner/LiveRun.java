@@ -11,6 +11,7 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.budget.ClusterHealth;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.util.List;
 

@@ -4,10 +4,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
-import io.biplane.scenario.timeline.Refusal;
-import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
@@ -19,8 +16,8 @@ import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.Disruptions.Disruption;
-import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +35,7 @@ final class NodeVerbs {
 
     private final BudgetGuard guard;
     private final Disruptions disruptions;
-    private final Starts starts;
+    private final StartJudge starts;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
@@ -47,7 +44,7 @@ final class NodeVerbs {
             Waiting waiting,
             BudgetGuard guard,
             Disruptions disruptions,
-            Starts starts,
+            StartJudge starts,
             BooleanSupplier isOver) {
         this.starts = starts;
         this.world = world;
@@ -227,7 +224,7 @@ final class NodeVerbs {
         down.stream()
                 .map(Location::machine)
                 .forEach(node -> node.restart(version.orElse(node.binary())));
-        judgeStart(down, firing, () -> withinBudget(rest, firing, booting));
+        starts.judge(down, firing, () -> withinBudget(rest, firing, booting));
     }
 
     /** One node after the other: in their order, but first those that the cluster can spare. */
@@ -378,32 +375,7 @@ final class NodeVerbs {
     private void boot(
             SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
         node.restart(version.orElse(node.binary()));
-        judgeStart(List.of(node.location()), firing, next);
-    }
-
-    /** Goes on when the nodes, which have just been started, are up or will not be. */
-    void judgeStart(List<Location> nodes, Firing firing, Runnable next) {
-        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
-        waiting.until(starts.areOver(nodes), () -> {
-            for (DisruptedNode one : started) {
-                SimNode node = one.machine();
-                if (one.isDrainedEarly()) {
-                    firing.missed(
-                            StepOutcome.Ending.OVERLAPPED,
-                            "another step drained " + node.name() + " amid its start");
-                } else if ((isDown(node) || Starts.areUnderWay(List.of(node)))
-                        && node.refusal().isEmpty()
-                        && !one.isKept()) {
-                    // Whoever has started its present process answers for that one.
-                    firing.missed(
-                            StepOutcome.Ending.OVERLAPPED,
-                            "another step ended " + node.name() + " amid its start");
-                } else {
-                    judge(node, firing.step().verb().refusal(), firing);
-                }
-            }
-            next.run();
-        });
+        starts.judge(List.of(node.location()), firing, next);
     }
 
     /**
@@ -427,7 +399,9 @@ final class NodeVerbs {
                     .forEach(SimNode::boot);
             if (forNanos.isPresent()) {
                 firing.progress().healed();
-                judgeStart(gone, firing, firing.progress()::complete);
+                starts.judge(gone, firing, firing.progress()::complete);
+            } else {
+                starts.judgeBehind(gone, firing);
             }
         });
         if (forNanos.isPresent()) {
@@ -444,43 +418,5 @@ final class NodeVerbs {
 
     private boolean hasNoProcess(SimNode machine) {
         return !machine.isRunning() && world.clusters().nodes().contains(machine);
-    }
-
-    private void judge(SimNode node, Optional<Refusal> refusal, Firing firing) {
-        VerbExecutor.Progress progress = firing.progress();
-        String name = firing.demand();
-        Optional<String> refused = node.refusal();
-        boolean isSuccessor = node.id().filter(node.wipedNodes()::contains).isPresent();
-        if (refusal.isEmpty()
-                && !isSuccessor
-                && !Availability.members(world.clusters().of(node.name())).contains(node)) {
-            refused.ifPresent(text -> firing.staysDown(node.name() + " is decommissioned"));
-            return;
-        }
-        // A fault has taken place whatever becomes of the start behind it.
-        boolean isFault = firing.step().verb().facts().fault();
-        if (refused.isPresent() && !isFault && node.endedItself().isEmpty()) {
-            progress.refused();
-        }
-        if (refusal.isPresent()) {
-            String otherwise = node.name() + " was not refused with " + node.binary();
-            firing.demands(refusal.get(), refused.or(node::serverRefusal), otherwise);
-        } else if (node.endedItself().isPresent()) {
-            progress.note(node.name() + " has not come up: it has ended itself");
-        } else if (node.hasMetDamage()) {
-            String why = node.name() + " stays down with its damaged disk: " + refused.get();
-            if (FaultBudget.takesNodesInTurn(firing.step().verb())) {
-                firing.missed(StepOutcome.Ending.OVERLAPPED, why); // it was meant to start it
-            } else {
-                progress.note(why);
-            }
-        } else if (refused.isPresent()) {
-            progress.check(
-                    Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());
-        } else if (!node.isReady()) {
-            progress.check(Outcome.BROKEN, name, starts.lateness(node));
-        } else if (!firing.step().verb().facts().fault()) {
-            node.serverRefusal().ifPresent(why -> firing.missed(StepOutcome.Ending.IN_PART, why));
-        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Nodes whose processes ended themselves, over their clocks or over disks that hang. Nobody starts
@@ -19,14 +20,14 @@ import java.util.function.Predicate;
  */
 final class SelfEnded {
     private final World world;
-    private final NodeVerbs nodes;
+    private final StartJudge starts;
 
     /** Their own fault is over, and another would end them again. */
     private final List<SimNode> keptDown = new ArrayList<>();
 
-    SelfEnded(World world, NodeVerbs nodes) {
+    SelfEnded(World world, StartJudge starts) {
         this.world = world;
-        this.nodes = nodes;
+        this.starts = starts;
     }
 
     /** Those that ended at an instant or later. */
@@ -34,6 +35,14 @@ final class SelfEnded {
         return world.clusters().nodes().stream()
                 .filter(node -> node.endedItselfSince(atNanos) && !node.isRunning())
                 .toList();
+    }
+
+    /** Names of those that the end of a fault of clocks, in force since an instant, may start. */
+    Stream<String> overClocksSince(long atNanos) {
+        return since(0).stream()
+                .filter(node -> !node.hasEndedOverDisk())
+                .filter(node -> node.endedItselfSince(atNanos) || keptDown.contains(node))
+                .map(SimNode::name);
     }
 
     /**
@@ -101,7 +110,7 @@ final class SelfEnded {
             firing.progress().note(node.name() + " is started again: " + why);
             node.boot();
         }
-        nodes.judgeStart(ended.stream().map(SimNode::location).toList(), firing, next);
+        starts.judgeWithinRun(ended.stream().map(SimNode::location).toList(), firing, next);
     }
 
     /** For a note; empty unless the change says that a node ends itself. */

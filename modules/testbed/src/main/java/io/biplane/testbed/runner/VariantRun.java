@@ -48,6 +48,7 @@ import io.biplane.testbed.runner.driven.Driver;
 import io.biplane.testbed.runner.driven.Stop;
 import io.biplane.testbed.runner.expect.EarlyEnds;
 import io.biplane.testbed.runner.step.StepWatch;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

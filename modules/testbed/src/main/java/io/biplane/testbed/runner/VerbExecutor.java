@@ -23,6 +23,7 @@ import io.biplane.testbed.runner.step.Spares;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.StepEffects;
 import io.biplane.testbed.runner.step.StepEffects.Miss;
+import io.biplane.testbed.runner.step.Waiting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -193,9 +194,10 @@ final class VerbExecutor {
                 world.scenario().environment().slackNanos(),
                 world.simulation()::nowNanos,
                 this::underFaults);
-        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, starts, () -> isOver);
+        StartJudge judge = new StartJudge(world, waiting, starts, () -> isOver);
+        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, judge, () -> isOver);
         this.lasting =
-                new LastingFaults(world, new SelfEnded(world, nodes), disruptions, starts, waiting);
+                new LastingFaults(world, new SelfEnded(world, judge), disruptions, starts, waiting);
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
         world.simulation().trace().onStateChange(admin.handOvers());
         this.table = new VerbTable(

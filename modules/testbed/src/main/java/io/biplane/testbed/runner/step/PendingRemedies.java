@@ -59,10 +59,15 @@ public final class PendingRemedies {
                 .anyMatch(verb -> mayMean(verb.nodes(), machine));
     }
 
-    /** The same, or one that may resume its process. */
+    /** The same, or one that may resume its process, or end it for a while. */
     public boolean mayEndPause(String machine) {
         return mayStart(machine)
-                || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine));
+                || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine))
+                || pending.stream()
+                        .anyMatch(step -> step.verb() instanceof ProcessVerb verb
+                                && verb.effect() == Effect.ENDS
+                                && mayMean(verb.nodes(), machine)
+                                && bringBack(step));
     }
 
     private static boolean mayMean(List<Target> targets, String machine) {

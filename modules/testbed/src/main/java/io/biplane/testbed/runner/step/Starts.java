@@ -9,9 +9,11 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,26 +39,35 @@ public record Starts(
     /**
      * Whether each of some nodes, which have just been started, serves or will not, or neither has
      * happened for too long. Is to be polled.
+     *
+     * @param over told of each node once, as soon as that is so: what comes later is no part of its
+     *     start
      */
-    public BooleanSupplier areOver(List<Location> nodes) {
-        List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
+    public BooleanSupplier areOver(List<Location> nodes, Consumer<DisruptedNode> over) {
+        List<DisruptedNode> open =
+                new ArrayList<>(nodes.stream().map(DisruptedNode::new).toList());
         return new BooleanSupplier() {
             private long sinceNanos = nowNanos.getAsLong();
 
             @Override
             public boolean getAsBoolean() {
-                List<SimNode> open = started.stream()
-                        .filter(one -> !isSettled(one))
-                        .map(DisruptedNode::machine)
-                        .toList();
+                end(open.stream().filter(Starts::isSettled).toList());
                 if (open.isEmpty()) {
                     return true;
                 }
                 Set<String> faulty = underFaults.get();
-                if (open.stream().anyMatch(node -> isHindered(node, faulty))) {
+                if (open.stream().anyMatch(one -> isHindered(one.machine(), faulty))) {
                     sinceNanos = nowNanos.getAsLong();
                 }
-                return nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS + slackNanos;
+                if (nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS + slackNanos) {
+                    end(List.copyOf(open));
+                }
+                return open.isEmpty();
+            }
+
+            private void end(List<DisruptedNode> ended) {
+                open.removeAll(ended);
+                ended.forEach(over);
             }
         };
     }
@@ -68,7 +79,7 @@ public record Starts(
      */
     public BooleanSupplier areOverOrHindered(List<Location> nodes, Supplier<Set<String>> faulty) {
         List<DisruptedNode> started = nodes.stream().map(DisruptedNode::new).toList();
-        BooleanSupplier areOver = areOver(nodes);
+        BooleanSupplier areOver = areOver(nodes, one -> {});
         return () -> areOver.getAsBoolean()
                 || started.stream()
                         .allMatch(one -> isSettled(one)

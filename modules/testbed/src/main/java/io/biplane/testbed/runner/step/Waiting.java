@@ -1,4 +1,4 @@
-package io.biplane.testbed.runner;
+package io.biplane.testbed.runner.step;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.cluster.SimCluster;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Waits, in virtual time, for something outside to become true. */
-final class Waiting {
+public final class Waiting {
     /** How often it looks. Our choice: finer than anything a report shows. */
     private static final long POLL_NANOS = 10_000_000L;
 
@@ -24,7 +24,8 @@ final class Waiting {
 
     private record Waiter(Supplier<Object> kind, BooleanSupplier condition, Runnable then) {}
 
-    Waiting(Simulation simulation) {
+    /** In the time of that simulation. */
+    public Waiting(Simulation simulation) {
         this.simulation = simulation;
     }
 
@@ -32,7 +33,7 @@ final class Waiting {
      * Runs {@code then} once the condition holds; at once when it does already. Waits as long as
      * the run lasts.
      */
-    void until(BooleanSupplier condition, Runnable then) {
+    public void until(BooleanSupplier condition, Runnable then) {
         if (condition.getAsBoolean()) {
             then.run();
         } else {
@@ -46,7 +47,7 @@ final class Waiting {
      *
      * @param kind equal for those who wait for the same, of whom only the first is asked
      */
-    void inLine(Supplier<Object> kind, BooleanSupplier condition, Runnable then) {
+    public void inLine(Supplier<Object> kind, BooleanSupplier condition, Runnable then) {
         line.add(new Waiter(kind, condition, then));
         if (!isLookedAt) {
             isLookedAt = true;
@@ -60,7 +61,7 @@ final class Waiting {
     }
 
     /** Lets all in the line go who can, before a newcomer takes what they have waited for. */
-    void serveLine() {
+    public void serveLine() {
         List<Object> kept = new ArrayList<>();
         // One that goes may begin what comes here again.
         for (Waiter waiter : List.copyOf(line)) {
@@ -82,7 +83,7 @@ final class Waiting {
      *
      * @param ask is given what asks again
      */
-    void forOperatorsNode(SimCluster cluster, Consumer<Runnable> ask) {
+    public void forOperatorsNode(SimCluster cluster, Consumer<Runnable> ask) {
         until(
                 () -> cluster.operatorsNode().isPresent(),
                 () -> ask.accept(() -> forOperatorsNode(cluster, ask)));
