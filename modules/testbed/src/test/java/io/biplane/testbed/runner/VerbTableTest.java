@@ -16,7 +16,7 @@ class VerbTableTest {
         // Executors are made, none is asked: what they would act upon is not there.
         NodeVerbs nodes = new NodeVerbs(null, null, null, null, null, null);
         LastingFaults lasting =
-                new LastingFaults(null, new SelfEnded(null, nodes), null, null, null);
+                new LastingFaults(null, new SelfEnded(null, null), null, null, null);
         VerbTable table = new VerbTable(
                 nodes,
                 new AdminVerbs(null, null, null, null),
