@@ -5,6 +5,7 @@ import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
@@ -196,7 +197,12 @@ final class NodeVerbs {
                 disruption.onEnd(() -> disruption
                         .kept(taken)
                         .filter(own -> own.isDraining() || isDown(own))
-                        .ifPresent(SimNode::restart));
+                        .ifPresent(own -> {
+                            own.restart();
+                            if (firing.step().forNanos().isEmpty()) {
+                                starts.judgeBehind(List.of(own.location()), firing);
+                            }
+                        }));
                 next.run();
             });
         };
@@ -212,7 +218,7 @@ final class NodeVerbs {
     /** Gives each node a new process. */
     private void roll(Optional<ClusterVersion> version, Firing firing, Each booting) {
         List<Location> down = locations(firing).stream()
-                .filter(node -> hasNoProcess(node.machine()))
+                .filter(node -> isDown(node.machine()) || isNeeded(node.machine()))
                 .toList();
         if (down.isEmpty() || firing.nodes().size() == 1) {
             withinBudget(locations(firing), firing, booting);
@@ -225,6 +231,22 @@ final class NodeVerbs {
                 .map(Location::machine)
                 .forEach(node -> node.restart(version.orElse(node.binary())));
         starts.judge(down, firing, () -> withinBudget(rest, firing, booting));
+    }
+
+    /**
+     * Whether it has ended itself, and the others have no majority without it. If they have, it
+     * waits for its turn: its fault may last.
+     */
+    private boolean isNeeded(SimNode node) {
+        if (!hasNoProcess(node)) {
+            return false;
+        }
+        List<SimNode> members = Availability.members(world.clusters().of(node.name()));
+        return 2
+                        * members.stream()
+                                .filter(one -> one.isRunning() || isDown(one))
+                                .count()
+                <= members.size();
     }
 
     /** One node after the other: in their order, but first those that the cluster can spare. */
@@ -393,15 +415,18 @@ final class NodeVerbs {
                             : isDown(node.machine()) && node.isKept())
                     .map(DisruptedNode::node)
                     .toList();
-            gone.stream()
-                    .map(Location::machine)
-                    .filter(node -> !node.isRunning())
-                    .forEach(SimNode::boot);
+            List<Location> down =
+                    gone.stream().filter(node -> !node.machine().isRunning()).toList();
+            // One that was refused before the fault is refused again, and that is no news.
+            List<Location> due = down.stream()
+                    .filter(node -> node.machine().refusal().isEmpty())
+                    .toList();
+            down.forEach(node -> node.machine().boot());
             if (forNanos.isPresent()) {
                 firing.progress().healed();
                 starts.judge(gone, firing, firing.progress()::complete);
             } else {
-                starts.judgeBehind(gone, firing);
+                starts.judgeBehind(due, firing);
             }
         });
         if (forNanos.isPresent()) {

@@ -15,6 +15,7 @@ import io.biplane.testbed.runner.step.Waiting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Says of a step what has become of the processes that it has started (docs/decisions/0440). */
 final class StartJudge {
@@ -33,40 +34,40 @@ final class StartJudge {
 
     /** Goes on when the nodes, which have just been started, are up or will not be. */
     void judge(List<Location> nodes, Firing firing, Runnable next) {
-        waiting.until(
-                starts.areOver(
-                        nodes,
-                        one -> overlap(one)
-                                .ifPresentOrElse(
-                                        why -> firing.missed(StepOutcome.Ending.OVERLAPPED, why),
-                                        () -> judge(one.machine(), firing))),
-                next);
+        waiting.until(starts.areOver(nodes, one -> judge(one, firing)), next);
     }
 
-    /** The same, but starts by the heal behind the run are only waited for. */
+    /** The same, but what comes of them behind the run is only waited for. */
     void judgeWithinRun(List<Location> nodes, Firing firing, Runnable next) {
-        if (isOver.getAsBoolean()) {
-            waiting.until(starts.areOver(nodes, one -> {}), next);
-        } else {
-            judge(nodes, firing, next);
-        }
+        Consumer<DisruptedNode> verdict = one -> {
+            if (!isOver.getAsBoolean()) {
+                judge(one, firing);
+            }
+        };
+        waiting.until(starts.areOver(nodes, verdict), next);
     }
 
     /** For a step that is done already, and which no other can overlap any more. */
     void judgeBehind(List<Location> nodes, Firing firing) {
+        Consumer<DisruptedNode> verdict = one -> {
+            if (!isOver.getAsBoolean() && overlap(one, firing).isEmpty()) {
+                judge(one.machine(), firing);
+            }
+        };
         if (!isOver.getAsBoolean()) {
-            waiting.until(
-                    starts.areOver(nodes, one -> {
-                        if (overlap(one).isEmpty() && !isOver.getAsBoolean()) {
-                            judge(one.machine(), firing);
-                        }
-                    }),
-                    () -> {});
+            waiting.until(starts.areOver(nodes, verdict), () -> {});
         }
     }
 
+    private void judge(DisruptedNode one, Firing firing) {
+        overlap(one, firing)
+                .ifPresentOrElse(
+                        why -> firing.missed(StepOutcome.Ending.OVERLAPPED, why),
+                        () -> judge(one.machine(), firing));
+    }
+
     /** Whoever has started a node's present process answers for that one. */
-    private Optional<String> overlap(DisruptedNode one) {
+    private Optional<String> overlap(DisruptedNode one, Firing firing) {
         SimNode node = one.machine();
         if (one.isDrainedEarly()) {
             return Optional.of("another step drained " + node.name() + " amid its start");
@@ -74,7 +75,9 @@ final class StartJudge {
         boolean isOpen = node.isRunning()
                 ? !node.isReady()
                 : node.endedItself().isEmpty() && world.clusters().nodes().contains(node);
-        return isOpen && node.refusal().isEmpty() && !one.isKept()
+        boolean isAsWanted =
+                node.refusal().isPresent() && firing.step().verb().refusal().isPresent();
+        return isOpen && !isAsWanted && !one.isKept()
                 ? Optional.of("another step ended " + node.name() + " amid its start")
                 : Optional.empty();
     }

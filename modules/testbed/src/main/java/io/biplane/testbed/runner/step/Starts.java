@@ -56,7 +56,9 @@ public record Starts(
                     return true;
                 }
                 Set<String> faulty = underFaults.get();
-                if (open.stream().anyMatch(one -> isHindered(one.machine(), faulty))) {
+                if (open.stream()
+                        .map(DisruptedNode::machine)
+                        .anyMatch(node -> isHindered(node, faulty) || lacksRanges(node, faulty))) {
                     sinceNanos = nowNanos.getAsLong();
                 }
                 if (nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS + slackNanos) {
@@ -100,23 +102,23 @@ public record Starts(
                 || one.isDrainedEarly();
     }
 
-    /**
-     * By a fault of its own machine, or by faults that leave no majority whole: of the nodes, or of
-     * the voters of a range that a start needs.
-     */
+    /** By a fault of its own machine, or by faults that leave no majority whole. */
     private boolean isHindered(SimNode node, Set<String> faulty) {
+        if (!node.isRunning()) {
+            return false;
+        }
+        List<SimNode> members = Availability.members(clusters.of(node.name()));
+        return faulty.contains(node.name()) || lacksMajority(members, members.size(), faulty);
+    }
+
+    /** Whether faults leave no majority whole of the voters of a range that a start needs. */
+    private boolean lacksRanges(SimNode node, Set<String> faulty) {
         if (!node.isRunning() || faulty.isEmpty()) {
             return false;
         }
         SimCluster cluster = clusters.of(node.name());
-        List<SimNode> members = Availability.members(cluster);
-        return faulty.contains(node.name())
-                || lacksMajority(members, members.size(), faulty)
-                || Stream.of(
-                                cluster.metaRange(),
-                                cluster.livenessRange(),
-                                cluster.systemTablesRange())
-                        .anyMatch(range -> lacksQuorum(cluster, range, faulty));
+        return Stream.of(cluster.metaRange(), cluster.livenessRange(), cluster.systemTablesRange())
+                .anyMatch(range -> lacksQuorum(cluster, range, faulty));
     }
 
     private static boolean lacksQuorum(
