@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.source.Note;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,6 +92,19 @@ final class IdleFaultsTest {
         String waiting = text + "\nbudget: { max_unavailable: 4 }";
         assertThat(ScenarioFile.parse("test.yaml", waiting, Overrides.NONE).notes())
                 .as("a budget may put either step off")
+                .isEmpty();
+    }
+
+    @Test
+    void a_role_follows_its_node() throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3, spare_nodes: 1 } }
+                timeline:
+                  - { at: 3s, move_node: { node: leaseholder(system.meta), to: n4 } }
+                  - { at: 9s, pause: leaseholder(system.meta), for: 1s }
+                """;
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
                 .isEmpty();
     }
 }

@@ -94,6 +94,7 @@ record IdleMachines(
         String nothing = "'" + step.verb().name() + "' does nothing to " + name + ": ";
         if (!clusters.spareMachines().contains(name)) {
             moveBefore(step, name, moves)
+                    .filter(move -> target instanceof Target.Named) // a role follows its node
                     .ifPresent(move -> note(
                             target.position(),
                             nothing + "its node has moved by step '" + move.id() + "'",
