@@ -11,7 +11,7 @@ timings: { replicate_queue_interval: 1s, raft_log_truncation_threshold: 4KiB }
 
 load:
   kv: { cluster: east, workload: kv, clients: 4, model: closed, rate: 12/s, read_percent: 50, span_percent: 20, keys: 10, timeout: 4s }
-  lists: { cluster: west, workload: append, clients: 3, model: closed, rate: 4/s, lists: 4, max_txn_length: 3, think: 5ms..300ms, timeout: 4s }
+  lists: { cluster: west, workload: append, clients: 3, model: closed, rate: 4/s, lists: 4, max_txn_length: 3, think: 5ms..50ms, timeout: 4s }
 
 timeline:
   - { at: 500ms..6s, id: joins, add_node: east.n4 }

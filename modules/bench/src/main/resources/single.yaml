@@ -17,7 +17,7 @@ timings: { replicate_queue_interval: 1s, raft_log_truncation_threshold: 4KiB }
 
 load:
   kv: { workload: kv, clients: 4, model: closed, rate: 12/s, read_percent: 50, span_percent: 20, keys: 10, timeout: 4s }
-  lists: { workload: append, clients: 3, model: closed, rate: 4/s, lists: 4, max_txn_length: 3, think: 5ms..300ms, timeout: 4s }
+  lists: { workload: append, clients: 3, model: closed, rate: 4/s, lists: 4, max_txn_length: 3, think: 5ms..50ms, timeout: 4s }
 
 timeline:
   - { at: 500ms..4s, id: newer, upgrade_binary: { node: n1, version: "25.2" } }
@@ -25,6 +25,7 @@ timeline:
   - { every: 4s..10s, between: [1s, 16s], id: drains, stop: n1, for: 100ms..3s }
   - { every: 4s..10s, between: [2s, 16s], id: dies, kill: n1, for: 100ms..4s }
   - { every: 4s..10s, between: [3s, 16s], id: torn, torn_tail: n1, for: 100ms..4s }
+  - { every: 4s..10s, between: [3s, 16s], id: dark, power_off: n1, for: 100ms..2s }
   - { every: 4s..10s, between: [4s, 16s], id: still, pause: n1, for: 100ms..7s }
   - { every: 4s..10s, between: [5s, 16s], id: hangs, disk_stall: n1, for: 1s..7s }
   - { every: 4s..10s, between: [6s, 16s], id: full, disk_full: n1, for: 100ms..4s }
@@ -32,7 +33,7 @@ timeline:
   - { at: 20s, id: calm, heal: {} }
 
 warmup: 0s
-horizon: 45s
+horizon: 60s
 budget: { safety_only: true }
 
 expect:
