@@ -51,7 +51,7 @@ final class Verdicts {
                 .with("BIPLANE_OUT", folder.resolve("store").toString())
                 .with(keeping(results));
         int code = session.run("run", file.toString(), "-q", "--jobs", "1");
-        if (!RESULTS.contains(code)) {
+        if (!RESULTS.contains(code) || results.isEmpty()) {
             return List.of("exit " + code + ": " + session.err());
         }
         Path run = folder.resolve("store/latest").toRealPath();
