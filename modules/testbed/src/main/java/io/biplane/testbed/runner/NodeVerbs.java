@@ -36,7 +36,7 @@ final class NodeVerbs {
 
     private final BudgetGuard guard;
     private final Disruptions disruptions;
-    private final StartJudge starts;
+    private final StartJudge startJudge;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
@@ -45,9 +45,9 @@ final class NodeVerbs {
             Waiting waiting,
             BudgetGuard guard,
             Disruptions disruptions,
-            StartJudge starts,
+            StartJudge startJudge,
             BooleanSupplier isOver) {
-        this.starts = starts;
+        this.startJudge = startJudge;
         this.world = world;
         this.waiting = waiting;
         this.guard = guard;
@@ -200,7 +200,7 @@ final class NodeVerbs {
                         .ifPresent(own -> {
                             own.restart();
                             if (firing.step().forNanos().isEmpty()) {
-                                starts.judgeBehind(List.of(own.location()), firing);
+                                startJudge.judgeBehind(List.of(own.location()), firing);
                             }
                         }));
                 next.run();
@@ -230,7 +230,7 @@ final class NodeVerbs {
         down.stream()
                 .map(Location::machine)
                 .forEach(node -> node.restart(version.orElse(node.binary())));
-        starts.judge(down, firing, () -> withinBudget(rest, firing, booting));
+        startJudge.judge(down, firing, () -> withinBudget(rest, firing, booting));
     }
 
     /**
@@ -242,11 +242,9 @@ final class NodeVerbs {
             return false;
         }
         List<SimNode> members = Availability.members(world.clusters().of(node.name()));
-        return 2
-                        * members.stream()
-                                .filter(one -> one.isRunning() || isDown(one))
-                                .count()
-                <= members.size();
+        long others =
+                members.stream().filter(one -> one.isRunning() || isDown(one)).count();
+        return 2 * others <= members.size();
     }
 
     /** One node after the other: in their order, but first those that the cluster can spare. */
@@ -397,7 +395,7 @@ final class NodeVerbs {
     private void boot(
             SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
         node.restart(version.orElse(node.binary()));
-        starts.judge(List.of(node.location()), firing, next);
+        startJudge.judge(List.of(node.location()), firing, next);
     }
 
     /**
@@ -424,9 +422,9 @@ final class NodeVerbs {
             down.forEach(node -> node.machine().boot());
             if (forNanos.isPresent()) {
                 firing.progress().healed();
-                starts.judge(gone, firing, firing.progress()::complete);
+                startJudge.judge(gone, firing, firing.progress()::complete);
             } else {
-                starts.judgeBehind(due, firing);
+                startJudge.judgeBehind(due, firing);
             }
         });
         if (forNanos.isPresent()) {

@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  */
 final class SelfEnded {
     private final World world;
-    private final StartJudge starts;
+    private final StartJudge startJudge;
 
     /** Their own fault is over, and another would end them again. */
     private final List<SimNode> keptDown = new ArrayList<>();
 
-    SelfEnded(World world, StartJudge starts) {
+    SelfEnded(World world, StartJudge startJudge) {
         this.world = world;
-        this.starts = starts;
+        this.startJudge = startJudge;
     }
 
     /** Those that ended at an instant or later. */
@@ -110,7 +110,7 @@ final class SelfEnded {
             firing.progress().note(node.name() + " is started again: " + why);
             node.boot();
         }
-        starts.judgeWithinRun(ended.stream().map(SimNode::location).toList(), firing, next);
+        startJudge.judgeWithinRun(ended.stream().map(SimNode::location).toList(), firing, next);
     }
 
     /** For a note; empty unless the change says that a node ends itself. */

@@ -116,7 +116,7 @@ final class StartJudge {
                     Outcome.BROKEN, name, node.name() + " refused to start: " + refused.get());
         } else if (!node.isReady()) {
             progress.check(Outcome.BROKEN, name, starts.lateness(node));
-        } else if (!firing.step().verb().facts().fault()) {
+        } else if (!isFault) {
             node.serverRefusal().ifPresent(why -> firing.missed(StepOutcome.Ending.IN_PART, why));
         }
     }
