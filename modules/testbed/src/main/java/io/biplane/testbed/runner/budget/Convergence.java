@@ -181,6 +181,8 @@ public final class Convergence {
         return range.replicas().stream()
                 .filter(descriptor -> cluster.nodeOf(descriptor.node())
                         .filter(node -> node.isRunning() && node.location().isMember())
+                        // Until it has joined anew, a wiped machine goes by the node that it had.
+                        .filter(node -> !node.wipedNodes().contains(descriptor.node()))
                         .isPresent())
                 .map(descriptor -> new Replica(cluster, range, descriptor));
     }
