@@ -30,6 +30,12 @@ record Account(List<Operation> operations, List<Change> changes) {
         boolean isTimed() {
             return !ending.equals("fail");
         }
+
+        /** What is left of it from an instant on. */
+        Operation from(long at) {
+            return new Operation(
+                    load, name, at, sentAt < 0 ? sentAt : Math.max(at, sentAt), doneAt, ending);
+        }
     }
 
     /** A change of state on a machine. */

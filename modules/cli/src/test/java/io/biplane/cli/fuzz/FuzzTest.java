@@ -9,6 +9,8 @@ import io.biplane.testbed.runner.api.ThresholdResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +28,17 @@ import java.util.stream.Stream;
  * {@link SummaryOracle}.
  *
  * <p>A few are run with {@code -Pthorough}. {@code mvn test -pl modules/cli -Pnightly
- * -Dtest=FuzzTest} runs 5,000; {@code -Dfuzz.from=N} and {@code -Dfuzz.runs=N} say which. What is
- * found is told with its smallest file, which belongs among the golden runs once it is mended.
+ * -Dtest=FuzzTest} runs 5,000, and 1,000 of {@link OutageDraw}; {@code -Dfuzz.from=N} and
+ * {@code -Dfuzz.runs=N} say which. What is found is told with its smallest file, which belongs
+ * among the golden runs once it is mended.
  */
 class FuzzTest {
     /** A second of processor time each, with the start of the JVM. */
     private static final int RUNS = 8;
 
     private static final int RUNS_NIGHTLY = 5_000;
+
+    private static final int OUTAGES_NIGHTLY = 1_000;
 
     /** Scenarios drawn for a word of which the one before had nothing to measure. */
     private static final int TRIES_MAX = 10;
@@ -126,6 +132,50 @@ class FuzzTest {
                 """)).isEmpty();
     }
 
+    /** Drawn as 2658, 2677, 3076, 3120 and 3265: rules that the second reading did not know. */
+    @Test
+    void when_scopesMeetMarksAndLateLoads_then_bothReadingsAgree() throws Exception {
+        assertThat(complaints("""
+                scenario: scopes
+                horizon: 5s
+                clusters: { e: { nodes: 1, storage: heap, virtualized: false } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s, from: 1s } }
+                timeline:
+                  - { at: 2500ms, id: ask, sql: SELECT 1 }
+                  - { after: ask, sql: SELECT 2 }
+                  - { at: 4s, mark: late }
+                expect:
+                  for system: { kv.throughput: "> 1/s", kv.operations: "> 1.5x before" }
+                  within 500ms of ask: { kv.errors: 0 }
+                  after: { kv.errors: 0 }
+                """)).isEmpty();
+        assertThat(complaints("""
+                scenario: no step
+                horizon: 2s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 10/s } }
+                expect:
+                  overall: { kv.p99: < 2x before }
+                """)).isEmpty();
+    }
+
+    /** Between them they have each rule on closed loads and on times that may be longer. */
+    @ParameterizedTest
+    @ValueSource(ints = {15, 38, 40})
+    @Tag("slow")
+    void when_clientsMeetAnOutage_then_allBoundsAreJudgedAsTheFilesSay(int number)
+            throws Exception {
+        assertThat(found(OutageDraw::scenario, number, 1)).isEmpty();
+    }
+
+    @Test
+    @Tag("nightly")
+    void when_clientsMeetAThousandOutages_then_allBoundsAreJudgedAsTheFilesSay() throws Exception {
+        int from = Integer.getInteger("fuzz.from", 0);
+        int runs = Integer.getInteger("fuzz.runs", OUTAGES_NIGHTLY);
+        assertThat(found(OutageDraw::scenario, from, runs)).isEmpty();
+    }
+
     @Test
     @Tag("nightly")
     void when_thousandsAreWellFormed_then_allTheirRunsHaveResults() throws Exception {
@@ -134,9 +184,14 @@ class FuzzTest {
     }
 
     private List<String> found(int from, int count) throws Exception {
+        return found(Fuzzing::scenario, from, count);
+    }
+
+    private List<String> found(IntFunction<String> scenarios, int from, int count)
+            throws Exception {
         List<String> found = new ArrayList<>();
         for (int i = from; i < from + count; i++) {
-            String text = Fuzzing.scenario(i);
+            String text = scenarios.apply(i);
             List<String> complaints = complaints(text);
             if (!complaints.isEmpty()) {
                 String smallest = Smallest.of(text, less -> isAlike(complaints(less), complaints));

@@ -1,18 +1,23 @@
 package io.biplane.cli.fuzz;
 
+import static io.biplane.cli.fuzz.Parts.SECOND;
+import static io.biplane.cli.fuzz.Readings.count;
+import static io.biplane.cli.fuzz.Readings.percentile;
+import static io.biplane.cli.fuzz.Readings.response;
+import static io.biplane.cli.fuzz.Readings.service;
+import static io.biplane.cli.fuzz.Readings.unknown;
+
 import io.biplane.cli.fuzz.Account.Operation;
+import io.biplane.cli.fuzz.Parts.Part;
 import io.biplane.scenario.expect.Bound;
-import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
-import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Measures;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
-import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.OperationTotal;
@@ -27,11 +32,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A second reading of a run: counts, latencies and verdicts of its summary, worked out anew from
@@ -45,17 +45,14 @@ final class SummaryOracle {
     private static final List<String> PROCESS_ENDS =
             List.of("fault.host.kill", "fault.host.power_off", "fault.host.exit");
 
-    private static final Pattern LIMIT = Pattern.compile("within ([0-9.]+)([a-z]+) of");
-
-    private static final long SECOND = 1_000_000_000L;
-
     private static final SourcePosition NOWHERE = new SourcePosition("summary", 1, 1, "");
 
     private final VariantResult result;
     private final Account account;
     private final List<LoadSpec> loads;
     private final boolean isWarmupWritten;
-    private final long endNanos;
+    private final Parts parts;
+    private final Readings readings;
     private final List<String> disagreements = new ArrayList<>();
 
     private SummaryOracle(VariantResult result, Account account, Scenario scenario) {
@@ -63,15 +60,19 @@ final class SummaryOracle {
         this.isWarmupWritten = scenario.times().warmupNanos().isPresent();
         this.result = result;
         this.account = account;
-        this.endNanos = result.trace().endedAtNanos();
+        this.parts = new Parts(result, scenario, result.trace().endedAtNanos());
+        this.readings = new Readings(account, parts);
     }
 
     /** Where the summary says something else than the files; empty when they agree. */
     static List<String> disagreements(VariantResult result, Account account, Scenario scenario) {
         SummaryOracle oracle = new SummaryOracle(result, account, scenario);
-        oracle.totals("in all", result.traffic().operations(), 0, Long.MAX_VALUE);
+        oracle.totals("in all", result.traffic().operations(), new Part(0, Long.MAX_VALUE));
         for (Phase phase : result.traffic().phases()) {
-            oracle.totals(phase.name(), phase.operations(), phase.fromNanos(), phase.untilNanos());
+            oracle.totals(
+                    phase.name(),
+                    phase.operations(),
+                    new Part(phase.fromNanos(), phase.untilNanos()));
         }
         result.course().lanes().stream()
                 .filter(lane -> lane.kind() == Lane.Kind.LEASE)
@@ -83,13 +84,16 @@ final class SummaryOracle {
 
     // ---- counts and latencies
 
-    private void totals(String where, List<OperationTotal> totals, long from, long until) {
+    private void totals(String where, List<OperationTotal> totals, Part part) {
+        List<Operation> all =
+                readings.all().filter(one -> part.has(parts.belongsTo(one))).toList();
         long told =
                 totals.stream().mapToLong(total -> total.ok() + total.errors()).sum();
-        expect(where + ": operations", counting(from, until, operation -> true).size(), told);
+        expect(where + ": operations", all.size(), told);
         for (OperationTotal total : totals) {
             String what = where + ": " + total.load() + " " + total.operation();
-            List<Operation> own = counting(from, until, operation -> isOf(total, operation));
+            List<Operation> own =
+                    all.stream().filter(operation -> isOf(total, operation)).toList();
             List<Operation> ok = own.stream().filter(Operation::isOk).toList();
             expect(what + " ok", ok.size(), total.ok());
             expect(what + " failed", count(own, "fail"), total.failed());
@@ -112,93 +116,6 @@ final class SummaryOracle {
 
     private static boolean isOf(OperationTotal total, Operation operation) {
         return total.load().equals(operation.load()) && total.operation().equals(operation.name());
-    }
-
-    private static long count(List<Operation> operations, String ending) {
-        return operations.stream().filter(o -> o.ending().equals(ending)).count();
-    }
-
-    private static long unknown(List<Operation> operations) {
-        return count(operations, "info") + count(operations, "unanswered");
-    }
-
-    private static List<Long> response(List<Operation> operations) {
-        return sorted(
-                operations.stream().filter(Operation::isTimed).toList(),
-                operation -> operation.doneAt() - operation.dueAt());
-    }
-
-    private static List<Long> service(List<Operation> operations) {
-        return sorted(
-                operations.stream()
-                        .filter(operation -> operation.isTimed() && operation.sentAt() >= 0)
-                        .toList(),
-                operation -> operation.doneAt() - operation.sentAt());
-    }
-
-    /** What {@code before} leaves out. */
-    private long warmup() {
-        return result.traffic().phases().stream()
-                .filter(phase -> phase.name().equals("warm-up"))
-                .mapToLong(Phase::untilNanos)
-                .findFirst()
-                .orElse(0);
-    }
-
-    private static List<Long> sorted(List<Operation> operations, ToLongFunction<Operation> time) {
-        return operations.stream().map(time::applyAsLong).sorted().toList();
-    }
-
-    private static long percentile(List<Long> sorted, double percent) {
-        int rank = (int) Math.ceil(sorted.size() * percent / 100);
-        return sorted.isEmpty() ? 0 : sorted.get(Math.max(rank, 1) - 1);
-    }
-
-    /**
-     * Operations of loads that belong to a part of the run; the reads of the final state are none.
-     */
-    private List<Operation> counting(long from, long until, Predicate<Operation> which) {
-        return account.operations().stream()
-                .filter(operation -> !operation.name().equals("read-final"))
-                .filter(which)
-                .filter(operation -> from <= belongsTo(operation) && belongsTo(operation) < until)
-                .toList();
-    }
-
-    /** Operations that were over in a part of the run, whenever they were due. */
-    private List<Operation> ended(long from, long until, Predicate<Operation> which) {
-        return counting(0, Long.MAX_VALUE, which).stream()
-                .filter(operation -> from <= operation.doneAt() && operation.doneAt() < until)
-                .toList();
-    }
-
-    /** When it was due; but what is under way when a step fires in a calm belongs to that step. */
-    private long belongsTo(Operation operation) {
-        Optional<FaultWindow> next = result.course().faults().stream()
-                .filter(fault -> !fault.isMark() && fault.fromNanos() < endNanos)
-                .filter(fault -> fault.fromNanos() > operation.dueAt())
-                .min(Comparator.comparingLong(FaultWindow::fromNanos));
-        boolean isCalm = result.course().faults().stream()
-                .noneMatch(fault -> fault.fromNanos() <= operation.dueAt()
-                        && operation.dueAt() < calmFrom(fault));
-        boolean isBehindAnEnd = result.course().faults().stream()
-                .filter(fault -> fault.lasting() && !fault.isMark())
-                .map(fault -> operation.dueAt() - fault.endNanos(endNanos))
-                .anyMatch(nanos -> 0 <= nanos && nanos < 1_000_000_000L);
-        return isCalm
-                        && next.isPresent()
-                        && !(isBehindAnEnd
-                                && next.get().fromNanos() - operation.dueAt() > 100_000_000L)
-                        && next.get().fromNanos() <= operation.doneAt()
-                        && next.get().fromNanos() - operation.dueAt() < 1_000_000_000L
-                ? next.get().fromNanos()
-                : operation.dueAt();
-    }
-
-    private long calmFrom(FaultWindow step) {
-        return step.action().isFault() && !step.lasting()
-                ? Math.max(step.endNanos(endNanos), step.fromNanos() + 1_000_000_000L)
-                : step.endNanos(endNanos);
     }
 
     // ---- leases
@@ -224,7 +141,7 @@ final class SummaryOracle {
     private void measure(Measure told) {
         Tree.Scalar name = new Tree.Scalar(told.name(), true, NOWHERE);
         Metric metric = Measures.METRIC.read(name, new ReadContext(0)).orElseThrow();
-        near(told.name(), value(metric, Optional.empty(), "", 0, endNanos), told.value());
+        near(told.name(), readings.value(metric, "", parts.whole()), told.value());
     }
 
     private void threshold(ThresholdResult told) {
@@ -234,21 +151,19 @@ final class SummaryOracle {
             expect(what, Outcome.UNKNOWN, told.outcome());
             return;
         }
-        OptionalDouble value = value(told, told.fromNanos(), told.untilNanos());
+        Part part = new Part(told.fromNanos(), told.untilNanos());
+        OptionalDouble value = readings.value(told, part);
         Bound bound = told.threshold().bound();
-        double limit = bound instanceof Bound.Absolute absolute
-                ? absolute.limit()
-                : ((Bound.TimesBefore) bound).factor();
+        double limit = bound.limit();
         if (bound instanceof Bound.TimesBefore) {
-            OptionalDouble before = before(told);
+            OptionalDouble before = before(told, part);
             if (value.orElse(0) > 0 && before.orElse(1) == 0) {
                 // More than any multiple of nothing.
-                boolean holds = holds(bound.comparison(), Double.POSITIVE_INFINITY, limit);
                 near(what, OptionalDouble.empty(), told.value());
-                expect(what, holds ? Outcome.HELD : Outcome.BROKEN, told.outcome());
+                verdict(told, what, holds(bound.comparison(), Double.POSITIVE_INFINITY, limit));
                 return;
             }
-            value = value.isPresent() && before.isPresent() && before.getAsDouble() > 0
+            value = value.isPresent() && before.orElse(0) > 0 && !isBarelyLoaded(told, part)
                     ? OptionalDouble.of(value.getAsDouble() / before.getAsDouble())
                     : OptionalDouble.empty();
         }
@@ -263,11 +178,9 @@ final class SummaryOracle {
                                 && fault.untilNanos().isEmpty());
         if (isCutOff) {
             boolean isHeld = told.outcome() == Outcome.HELD;
-            boolean isLower = bound.comparison() == Bound.Comparison.MORE
-                    || bound.comparison() == Bound.Comparison.AT_LEAST;
             expect(
                     what + " of a step without an end",
-                    isLower && holds(bound.comparison(), value.getAsDouble(), limit),
+                    isLower(bound) && holds(bound.comparison(), value.getAsDouble(), limit),
                     isHeld);
             return;
         }
@@ -275,31 +188,47 @@ final class SummaryOracle {
         boolean isExact = told.threshold().metric().unit() == Metric.Unit.COUNT
                 && bound instanceof Bound.Absolute;
         if (isExact || !isClose) {
-            boolean holds = holds(bound.comparison(), value.getAsDouble(), limit);
-            expect(
+            verdict(
+                    told,
                     what + " of " + value.getAsDouble(),
-                    holds ? Outcome.HELD : Outcome.BROKEN,
-                    told.outcome());
+                    holds(bound.comparison(), value.getAsDouble(), limit));
         }
     }
 
-    /** The metric before the first step, from when its load began; a count as of as long a time. */
-    private OptionalDouble before(ThresholdResult told) {
+    /** A time that may be longer than it was measured decides only what a longer one would. */
+    private void verdict(ThresholdResult told, String what, boolean holds) {
+        Outcome plain = holds ? Outcome.HELD : Outcome.BROKEN;
+        LongerTimes longer = new LongerTimes(readings, told);
+        boolean isOpen = holds != isLower(told.threshold().bound())
+                && (told.outcome() == Outcome.UNKNOWN ? longer.mayBe() : longer.areSure());
+        expect(what, isOpen ? Outcome.UNKNOWN : plain, told.outcome());
+    }
+
+    private static boolean isLower(Bound bound) {
+        return bound.comparison() == Bound.Comparison.MORE
+                || bound.comparison() == Bound.Comparison.AT_LEAST;
+    }
+
+    /** The metric before the first step, while its load runs; a count as of as long a time. */
+    private OptionalDouble before(ThresholdResult told, Part part) {
         Metric metric = told.threshold().metric();
-        long from = loads.stream()
-                .filter(load ->
-                        metric instanceof Metric.OfLoad own && own.load().equals(load.name()))
-                .mapToLong(load -> load.arrivals().fromNanos())
-                .reduce(warmup(), Math::max);
-        if (from >= firstStep()) {
+        Part calm = readings.loaded(metric, new Part(parts.warmup(), parts.firstStep()));
+        if (calm.nanos() <= 0 || parts.lacksSteps()) {
             return OptionalDouble.empty();
         }
         double times = metric.unit() == Metric.Unit.COUNT
-                ? (double) (told.untilNanos() - told.fromNanos()) / (firstStep() - from)
+                ? (double) readings.spread(metric, part).nanos() / calm.nanos()
                 : 1;
-        return value(told, from, firstStep()).stream()
-                .map(value -> value * times)
-                .findFirst();
+        return readings.value(told, calm).stream().map(value -> value * times).findFirst();
+    }
+
+    /** Whether a count or a rate is of a load that runs for less than a second of a longer part. */
+    private boolean isBarelyLoaded(ThresholdResult told, Part part) {
+        Metric metric = told.threshold().metric();
+        long nanos = readings.loaded(metric, part).nanos();
+        return (metric.unit() == Metric.Unit.COUNT || metric.unit() == Metric.Unit.RATE)
+                && nanos > 0
+                && nanos < Math.min(SECOND, part.nanos());
     }
 
     private static boolean holds(Bound.Comparison comparison, double value, double limit) {
@@ -312,44 +241,37 @@ final class SummaryOracle {
         };
     }
 
-    private long firstStep() {
-        return result.course().faults().stream()
-                .mapToLong(FaultWindow::fromNanos)
-                .min()
-                .orElse(endNanos);
-    }
-
     /** The part of the run a scope means, by the table of scopes. */
     private void window(ThresholdResult told, String what) {
         Scope.Window scope = told.threshold().scope().window();
-        List<FaultWindow> steps = steps(scope);
+        List<FaultWindow> steps = parts.steps(scope);
         // Of several firings the first bounds 'before', and the one that ends last 'after'.
         if (scope instanceof Scope.Before) {
             steps = steps.stream().min(Comparator.comparingLong(FaultWindow::fromNanos)).stream()
                     .toList();
         } else if (scope instanceof Scope.After) {
-            steps = steps.stream().max(Comparator.comparingLong(this::over)).stream()
+            steps = steps.stream().max(Comparator.comparingLong(parts::over)).stream()
                     .toList();
         }
         // The first step cuts the phase short: it says when the warm-up was over at the earliest.
-        boolean isWarmupCut = scope instanceof Scope.Before && warmup() == firstStep();
+        boolean isWarmupCut = scope instanceof Scope.Before && parts.warmup() == parts.firstStep();
         if (told.untilNanos() == 0) {
             boolean isRoom = !isWarmupCut
                     && steps.stream()
-                            .map(step -> window(told, Optional.of(step)))
-                            .anyMatch(window -> window[0] < window[1]);
+                            .map(step -> parts.of(told, Optional.of(step)))
+                            .anyMatch(part -> part.nanos() > 0);
             expect(what + " has time to measure", isRoom, false);
             return;
         }
         Optional<FaultWindow> step =
                 steps.stream().filter(fault -> fault.step().equals(told.step())).findFirst();
-        long[] window = window(told, step);
+        Part window = parts.of(told, step);
         if (scope instanceof Scope.Before) {
             warmUp(told, what, isWarmupCut);
         } else {
-            expect(what + " from", window[0], told.fromNanos());
+            expect(what + " from", window.from(), told.fromNanos());
         }
-        expect(what + " until", window[1], told.untilNanos());
+        expect(what + " until", window.until(), told.untilNanos());
     }
 
     /** The phase is of all loads; a bound leaves out the ramp of its own alone. */
@@ -368,220 +290,12 @@ final class SummaryOracle {
                 : Math.min(-Math.floorDiv(-rampEnd, SECOND) * SECOND, told.untilNanos());
         boolean isShared = isWarmupWritten
                 || loads.size() == 1 && (rampEnd > 0 || loads.get(0).arrivals().rampNanos() == 0);
-        long least = Math.max(own, isShared ? warmup() : 0);
+        long least = Math.max(own, isShared ? parts.warmup() : 0);
         expect(what + " has some of the warm-up", told.fromNanos() < least, false);
-        expect(what + " begins late", !isCut && told.fromNanos() > Math.max(own, warmup()), false);
-    }
-
-    /** The steps that fired of those a scope is about: by id, else by verb. */
-    private List<FaultWindow> steps(Scope.Window scope) {
-        String wanted = scope.reference().orElse("");
-        List<FaultWindow> called = result.course().faults().stream()
-                .filter(fault -> fault.step().replaceFirst("#.*", "").equals(wanted)
-                        || fault.step().equals(wanted))
-                .toList();
-        // An id is one also when its step never fired.
-        boolean isId = result.findings().steps().stream()
-                .anyMatch(step -> step.step().equals(wanted) || step.group().equals(wanted));
-        return called.isEmpty() && !isId
-                ? result.course().faults().stream()
-                        .filter(fault -> fault.action().verb().equals(wanted))
-                        .toList()
-                : called;
-    }
-
-    private long[] window(ThresholdResult told, Optional<FaultWindow> step) {
-        Scope.Window scope = told.threshold().scope().window();
-        List<FaultWindow> all = result.course().faults();
-        long over = step.map(this::over)
-                .orElse(all.stream().mapToLong(this::over).max().orElse(0));
-        if (scope instanceof Scope.During) {
-            return new long[] {step.orElseThrow().fromNanos(), over};
-        }
-        if (scope instanceof Scope.Within) {
-            long next = all.stream()
-                    .mapToLong(FaultWindow::fromNanos)
-                    .filter(from -> from > over)
-                    .min()
-                    .orElse(endNanos);
-            return new long[] {over + limit(told.threshold().text()), next};
-        }
-        if (scope instanceof Scope.Before) {
-            return new long[] {warmup(), step.map(FaultWindow::fromNanos).orElse(firstStep())};
-        }
-        return new long[] {scope instanceof Scope.After ? over : 0, endNanos};
-    }
-
-    private long over(FaultWindow step) {
-        return takesTime(step) && step.untilNanos().isEmpty() ? endNanos : step.endNanos(endNanos);
-    }
-
-    /** A statement does, until it is answered. */
-    private static boolean takesTime(FaultWindow step) {
-        return step.lasting()
-                || VerbKeys.VERBS.stream()
-                        .anyMatch(verb -> verb.word().equals(step.action().verb())
-                                && verb.facts().course() == Course.STATEMENT);
-    }
-
-    /** The time that {@code within} gives, as it is written. */
-    private static long limit(String expectation) {
-        Matcher written = LIMIT.matcher(expectation);
-        if (!written.find()) {
-            throw new IllegalArgumentException("no time in: " + expectation);
-        }
-        double nanos = switch (written.group(2)) {
-            case "us" -> 1e3;
-            case "ms" -> 1e6;
-            case "s" -> 1e9;
-            default -> throw new IllegalArgumentException("a unit not drawn: " + expectation);
-        };
-        return Math.round(Double.parseDouble(written.group(1)) * nanos);
-    }
-
-    private OptionalDouble value(ThresholdResult told, long from, long until) {
-        return value(
-                told.threshold().metric(),
-                told.threshold().scope().virtualCluster(),
-                told.step(),
-                from,
-                until);
-    }
-
-    /** A metric in a part of the run; empty when there is nothing to measure. */
-    private OptionalDouble value(
-            Metric metric, Optional<String> plane, String step, long from, long until) {
-        if (metric instanceof Metric.OfEvents events) {
-            // The event that ends a drain is still of that drain.
-            long late = events.stateChange().equals("drain.done") ? 1 : 0;
-            return OptionalDouble.of(account.changes().stream()
-                    .filter(change -> change.kind().equals(events.stateChange())
-                            && from + late <= change.at()
-                            && change.at() < until + late)
-                    .count());
-        }
-        if (metric instanceof Metric.StepDuration) {
-            return result.course().faults().stream()
-                    .filter(fault -> fault.step().equals(step))
-                    .filter(fault -> takesTime(fault) || fault.untilNanos().isPresent())
-                    .mapToDouble(fault -> fault.untilNanos().orElse(endNanos) - fault.fromNanos())
-                    .findFirst();
-        }
-        Metric.OfLoad ofLoad = (Metric.OfLoad) metric;
-        Predicate<Operation> isMeant = operation -> operation.load().equals(ofLoad.load())
-                && plane.map(name -> isOn(name, operation)).orElse(true)
-                && ofLoad.operation().map(operation.name()::equals).orElse(true);
-        if (ofLoad.metric() == LoadMetric.THROUGHPUT) {
-            return throughput(ofLoad, isMeant, from, until);
-        }
-        List<Operation> own = counting(from, until, isMeant);
-        return own.isEmpty() && ofLoad.metric() != LoadMetric.OPERATIONS
-                ? OptionalDouble.empty()
-                : value(ofLoad, own, from, until);
-    }
-
-    /** As the reference says: of the part in which the load runs, if that is a second or more. */
-    private OptionalDouble throughput(
-            Metric.OfLoad metric, Predicate<Operation> isMeant, long from, long until) {
-        LoadSpec load = loads.stream()
-                .filter(one -> one.name().equals(metric.load()))
-                .findFirst()
-                .orElseThrow();
-        long begins = Math.max(from, load.arrivals().fromNanos());
-        long ends = Math.min(until, load.arrivals().untilNanos());
-        return ends - begins >= 1_000_000_000L
-                ? value(metric, ended(begins, ends, isMeant), begins, ends)
-                : value(metric, ended(from, until, isMeant), from, until);
-    }
-
-    /**
-     * Where nothing is virtualized, all go to system, and belong to the virtual cluster that the
-     * file gives their load.
-     */
-    private boolean isOn(String virtualCluster, Operation operation) {
-        return result.traffic().operations().stream()
-                .anyMatch(total -> total.load().equals(operation.load())
-                        && total.virtualCluster().equals(virtualCluster));
-    }
-
-    private OptionalDouble value(Metric.OfLoad metric, List<Operation> own, long from, long until) {
-        List<Operation> ok = own.stream().filter(Operation::isOk).toList();
-        List<Long> response = response(own);
-        return switch (metric.metric()) {
-            case ERRORS -> OptionalDouble.of(own.size() - ok.size());
-            case REFUSED -> OptionalDouble.of(count(own, "fail"));
-            case UNKNOWN -> OptionalDouble.of(unknown(own));
-            case OPERATIONS -> OptionalDouble.of(ok.size());
-            case THROUGHPUT -> OptionalDouble.of(ok.size() / ((until - from) / 1e9));
-            case AVAILABILITY -> OptionalDouble.of(100.0 * ok.size() / own.size());
-            case UNAVAILABLE -> OptionalDouble.of(silence(metric, from, until));
-            case MEAN -> response.stream().mapToLong(nanos -> nanos).average();
-            case P50 -> latency(response, 50);
-            case P90 -> latency(response, 90);
-            case P95 -> latency(response, 95);
-            case P99 -> latency(response, 99);
-            case P999 -> latency(response, 99.9);
-            case MAX -> latency(response, 100);
-            case SERVICE_P99 -> latency(service(own), 99);
-        };
-    }
-
-    private static OptionalDouble latency(List<Long> sorted, double percent) {
-        return sorted.isEmpty()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(percentile(sorted, percent));
-    }
-
-    /**
-     * Longest stretch of the window in which such operations waited or failed, and none ended ok.
-     */
-    private long silence(Metric.OfLoad metric, long from, long until) {
-        List<Operation> all = account.operations().stream()
-                .filter(operation -> operation.load().equals(metric.load()))
-                .filter(operation -> !operation.name().equals("read-final"))
-                .toList();
-        List<Operation> load = all.stream()
-                .filter(operation ->
-                        metric.operation().map(operation.name()::equals).orElse(true))
-                .toList();
-        long last = all.stream().mapToLong(Operation::doneAt).max().orElse(0);
-        long end = Math.min(until, last);
-        List<Long> moments = new ArrayList<>(load.stream()
-                .filter(Operation::isOk)
-                .map(Operation::doneAt)
-                .filter(at -> from <= at && at < end)
-                .sorted()
-                .toList());
-        moments.add(0, from);
-        moments.add(end);
-        long longest = 0;
-        for (int i = 1; i < moments.size(); i++) {
-            long answer = moments.get(i - 1);
-            long next = moments.get(i);
-            List<Operation> waiting = load.stream()
-                    .filter(operation -> operation.doneAt() >= next && operation.dueAt() < next)
-                    .toList();
-            List<Operation> failures = load.stream()
-                    .filter(operation -> answer < operation.doneAt() && operation.doneAt() < next)
-                    .toList();
-            long lastFailure =
-                    failures.stream().mapToLong(Operation::doneAt).max().orElse(next);
-            long waitingSince = firstDue(waiting, answer).orElse(next);
-            long failingSince = firstDue(failures, answer).orElse(next);
-            boolean isOne = !failures.isEmpty() && waitingSince <= lastFailure;
-            longest = Math.max(
-                    longest,
-                    isOne
-                            ? next - Math.min(waitingSince, failingSince)
-                            : Math.max(next - waitingSince, lastFailure - failingSince));
-        }
-        return longest;
-    }
-
-    private static OptionalLong firstDue(List<Operation> operations, long from) {
-        return operations.stream()
-                .mapToLong(operation -> Math.max(from, operation.dueAt()))
-                .min();
+        expect(
+                what + " begins late",
+                !isCut && told.fromNanos() > Math.max(own, parts.warmup()),
+                false);
     }
 
     // ---- comparing

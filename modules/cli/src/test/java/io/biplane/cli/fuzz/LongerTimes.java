@@ -1,0 +1,87 @@
+package io.biplane.cli.fuzz;
+
+import io.biplane.cli.fuzz.Account.Operation;
+import io.biplane.cli.fuzz.Parts.Part;
+import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.api.ThresholdResult;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Whether the time that a bound is about may be longer than it was measured. The reference names
+ * the cases; between the plain ones, and runs in which nothing at all speaks for it, either is
+ * taken for right.
+ */
+record LongerTimes(Readings readings, ThresholdResult told) {
+    /** Whether it is one of the plain cases. */
+    boolean areSure() {
+        if (!(told.threshold().metric() instanceof Metric.OfLoad metric)
+                || metric.unit() != Metric.Unit.DURATION) {
+            return false;
+        }
+        double nanos = readings.value(told, part()).orElse(0);
+        if (nanos == 0 || told.value().isEmpty()) {
+            return false;
+        }
+        if (metric.metric() == LoadMetric.UNAVAILABLE) {
+            return endsAmidAnOutage(metric);
+        }
+        List<Operation> own = readings.counting(metric, part());
+        long unanswered = Readings.count(own, "unanswered");
+        return 2 * Readings.count(own, "fail") > own.size()
+                || unanswered > 0 && nanos >= readings.load(metric).timeoutNanos()
+                || metric.metric() == LoadMetric.MEAN && 2 * unanswered > own.size();
+    }
+
+    /** Whether anything speaks for it. */
+    boolean mayBe() {
+        if (!(told.threshold().metric() instanceof Metric.OfLoad metric)) {
+            return told.threshold().metric() instanceof Metric.StepDuration && isCutShort();
+        }
+        if (metric.metric() == LoadMetric.UNAVAILABLE) {
+            long end = readings.loaded(metric, part()).until();
+            return Stream.of(metric, Readings.ofAllKinds(metric))
+                    .flatMap(kinds -> outages(kinds, Long.MAX_VALUE))
+                    .anyMatch(outage -> outage.from() < end
+                            && (outage.until() >= end || isLast(metric, outage)));
+        }
+        return metric.unit() == Metric.Unit.DURATION
+                && !readings.counting(metric, part()).stream().allMatch(Operation::isOk);
+    }
+
+    /** Another step has ended it, or nobody knows what came of it. */
+    private boolean isCutShort() {
+        return readings.parts().result().findings().steps().stream()
+                .anyMatch(step -> step.step().equals(told.step())
+                        && (step.ending() == StepOutcome.Ending.OVERLAPPED
+                                || step.ending() == StepOutcome.Ending.UNKNOWN));
+    }
+
+    /** Of all operations of a load that ends in the part, and whose clients do not think. */
+    private boolean endsAmidAnOutage(Metric.OfLoad metric) {
+        LoadSpec load = readings.load(metric);
+        long end = Math.min(readings.parts().endNanos(), load.arrivals().untilNanos());
+        Metric.OfLoad all = Readings.ofAllKinds(metric);
+        return end <= part().until()
+                && load.workload().thinkNanosMax() == 0
+                && outages(all, end).anyMatch(outage -> isLast(all, outage));
+    }
+
+    private boolean isLast(Metric.OfLoad metric, Part outage) {
+        return readings.all(metric).stream()
+                .noneMatch(one -> one.isOk() && one.doneAt() >= outage.until());
+    }
+
+    private Stream<Part> outages(Metric.OfLoad metric, long until) {
+        return readings.silences(metric, new Part(part().from(), until)).stream()
+                .filter(silence -> silence.nanos() >= Parts.SECOND);
+    }
+
+    private Part part() {
+        return new Part(told.fromNanos(), told.untilNanos());
+    }
+}
