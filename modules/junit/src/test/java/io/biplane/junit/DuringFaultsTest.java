@@ -227,6 +227,20 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
+    void faults_that_wait_are_over_when_all_is_healed(Chaos chaos, SimClock clock, Cluster cluster) {
+        chaos.kill("n1");
+        List<Fault> waiting = List.of(chaos.kill("n2"), chaos.inject("pause: n3"));
+        assertThat(waiting).noneMatch(Fault::isOver);
+
+        chaos.healAll();
+        assertThat(waiting).allMatch(Fault::isOver);
+        waiting.forEach(Fault::heal);
+        clock.await(chaos.inject("pause: n3, for: 10ms")::isOver).within("20s");
+        assertThat(cluster.node("n2").isRunning()).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
     void a_virtual_cluster_that_the_test_has_made_takes_statements(
             Cluster cluster, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();

@@ -183,6 +183,14 @@ class ShrinkingTest {
                 .contains("there is no step 'falut-4': those of the test are fault-1 and so on");
     }
 
+    /** The line of a failure that the test had when it had a seventh step. */
+    @Test
+    void a_part_whose_step_is_gone_shows_nothing() {
+        assertThat(failure("biplane.seed", "1", "biplane.only", "steps=fault-7"))
+                .contains("seed 1 holds, but shows nothing: fault-7 of biplane.only did not take place")
+                .endsWith("-Dbiplane.seed=1");
+    }
+
     static class Counted {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock) {

@@ -65,6 +65,15 @@ public record Course(
         return new Course(scenario.loads(), steps, run.nowNanos(), fired, windows);
     }
 
+    /** The ids of the test's own steps that a part names, and that did not begin. */
+    public List<String> lacks(Part part) {
+        return part.steps().orElse(List.of()).stream()
+                .map(Step::id)
+                .filter(id -> TestTrace.isOfTest(id)
+                        && steps.stream().noneMatch(step -> step.id().equals(id)))
+                .toList();
+    }
+
     /** Which of its steps need which. */
     Pairings pairings() {
         Map<String, TimelineStep> byId = new TreeMap<>();

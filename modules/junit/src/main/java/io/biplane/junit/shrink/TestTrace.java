@@ -31,6 +31,7 @@ public final class TestTrace {
     /** Of others that end them. */
     private final List<String> ends = new ArrayList<>();
 
+    private final Set<String> givenUp = new TreeSet<>();
     private final Set<String> remarks = new TreeSet<>();
 
     private boolean isAboutClients;
@@ -131,6 +132,18 @@ public final class TestTrace {
                 .orElse(read);
         begun.add(step);
         return step;
+    }
+
+    /** A heal of all gives up the test's faults that have not begun in the run. */
+    public void healsAll(DrivenRun run) {
+        begun.stream()
+                .filter(step -> step.verb().facts().fault() && run.window(step.id()).isEmpty())
+                .forEach(step -> givenUp.add(step.id()));
+    }
+
+    /** Whether a fault, by its id, waited until all was healed. */
+    public boolean isGivenUp(String id) {
+        return givenUp.contains(id);
     }
 
     /** In the order they began. */

@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
@@ -142,6 +143,9 @@ final class RunChaos implements Chaos {
 
     private static void begin(RunningTest test, TimelineStep read) {
         long now = test.run().nowNanos();
+        if (read.verb() instanceof Remedy.Heal heal && heal.stepId().isEmpty()) {
+            test.trace().healsAll(test.run());
+        }
         test.run()
                 .begin(new TimelineStep(
                         read.id(),
@@ -182,11 +186,16 @@ final class RunChaos implements Chaos {
         return window(step).filter(window -> window.untilNanos().isPresent()).isPresent();
     }
 
+    /** Such a step has no window. */
+    private static boolean isGivenUp(TimelineStep step) {
+        return window(step).isEmpty() && RunningTest.here().trace().isGivenUp(step.id());
+    }
+
     /** Something that goes on. */
     private record Lasting(TimelineStep step) implements Fault {
         @Override
         public boolean isOver() {
-            return isDone(step);
+            return isDone(step) || isGivenUp(step);
         }
 
         @Override
@@ -213,7 +222,7 @@ final class RunChaos implements Chaos {
             boolean isDown = wasHeldBack
                     && step.verb().endsAtOnce()
                     && RunningTest.here().run().keepsNode(step.id());
-            return isDone(step) && !isDown && !isStarting();
+            return isGivenUp(step) || isDone(step) && !isDown && !isStarting();
         }
 
         /** Whether one of its nodes, which no later step has taken, is on its way to serve. */
