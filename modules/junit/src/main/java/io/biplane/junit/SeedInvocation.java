@@ -136,8 +136,10 @@ record SeedInvocation(
         List<String> lacking = run.course().lacks(wanted.part());
         if (!lacking.isEmpty()) {
             throw new AssertionFailedError(replay + "\nseed " + seed + " holds, but shows nothing: "
-                    + String.join(", ", lacking) + " of biplane.only did not take place. If the test has"
-                    + " changed, run the whole seed:\n" + FailureText.replay(plan.test(), seed, Part.WHOLE));
+                    + String.join(", ", lacking)
+                    + " of biplane.only did not take place. If the test has"
+                    + " changed, run the whole seed:\n"
+                    + FailureText.replay(plan.test(), seed, Part.WHOLE));
         }
         alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
     }

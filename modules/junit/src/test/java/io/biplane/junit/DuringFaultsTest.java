@@ -228,7 +228,8 @@ class DuringFaultsTest {
 
     @BiplaneTest(seeds = 1)
     @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
-    void faults_that_wait_are_over_when_all_is_healed(Chaos chaos, SimClock clock, Cluster cluster) {
+    void faults_that_wait_are_over_when_all_is_healed(
+            Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.kill("n1");
         List<Fault> waiting = List.of(chaos.kill("n2"), chaos.inject("pause: n3"));
         assertThat(waiting).noneMatch(Fault::isOver);

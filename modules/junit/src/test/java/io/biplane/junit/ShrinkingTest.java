@@ -187,7 +187,8 @@ class ShrinkingTest {
     @Test
     void a_part_whose_step_is_gone_shows_nothing() {
         assertThat(failure("biplane.seed", "1", "biplane.only", "steps=fault-7"))
-                .contains("seed 1 holds, but shows nothing: fault-7 of biplane.only did not take place")
+                .contains(
+                        "seed 1 holds, but shows nothing: fault-7 of biplane.only did not take place")
                 .endsWith("-Dbiplane.seed=1");
     }
 

@@ -137,7 +137,8 @@ public final class TestTrace {
     /** A heal of all gives up the test's faults that have not begun in the run. */
     public void healsAll(DrivenRun run) {
         begun.stream()
-                .filter(step -> step.verb().facts().fault() && run.window(step.id()).isEmpty())
+                .filter(step ->
+                        step.verb().facts().fault() && run.window(step.id()).isEmpty())
                 .forEach(step -> givenUp.add(step.id()));
     }
 

@@ -1,11 +1,11 @@
 package io.biplane.junit.sim;
 
-import io.biplane.scenario.timeline.Remedy;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;

@@ -60,6 +60,10 @@ public sealed interface KvServerChange extends StateChange {
      * The node that tells it was asked to hand over a range's lease or leadership, and does not.
      */
     record TransferRefused(RangeId range, NodeId to, String reason) implements KvServerChange {
+        /** The reason of a holder that cannot know who lags; leadership soon follows a lease. */
+        public static final String NOT_LEADER =
+                "its holder does not lead, and cannot know who needs a snapshot";
+
         @Override
         public String kind() {
             return "range.transfer_refused";

@@ -242,8 +242,21 @@ final class LeaseMoves {
 
     // ---- handing over
 
-    /** Hands the lease to the replica on {@code to}, if it could serve soon. */
+    /**
+     * Hands the lease to the replica on {@code to}, if it is known that that could serve soon. Only
+     * a leader knows who needs a snapshot, and the leader itself needs none. Source: CockroachDB
+     * {@code ReplicaMayNeedSnapshot}.
+     */
     void transfer(NodeId to, Timestamp readSummary) {
+        boolean isKnown = group.core().isLeader() || group.leaderNode().equals(Optional.of(to));
+        if (isKnown || !leasing.holds()) {
+            handOver(to, readSummary);
+        } else {
+            refuse(to, leaseObstacle(to).orElse(KvServerChange.TransferRefused.NOT_LEADER));
+        }
+    }
+
+    private void handOver(NodeId to, Timestamp readSummary) {
         Optional<String> obstacle = leaseObstacle(to);
         if (obstacle.isEmpty() && !isProposing) {
             group.core().wake(context.nowNanos());
@@ -277,10 +290,10 @@ final class LeaseMoves {
             if (leader.isPresent() && !isProposing && leasing.maySatisfy()) {
                 leader.filter(node -> leaseObstacle(node).isEmpty())
                         .or(this::nextHolder)
-                        .ifPresent(node -> transfer(node, readSummary));
+                        .ifPresent(node -> handOver(node, readSummary));
             }
         } else if (Buggify.at(BuggifyPoint.LEASE_MOVES)) {
-            nextHolder().ifPresent(node -> transfer(node, readSummary));
+            nextHolder().ifPresent(node -> handOver(node, readSummary));
         }
     }
 

@@ -36,6 +36,10 @@ class WhatMayRunTest {
             { at: 5s, stop: n1 }, { at: 6s, pause: n1 }, { at: 7s, resume: n1 } | seed: 1
             { at: 5s, pause: n1 }, { at: 6s, drain: n1 }, { at: 7s, resume: n1 } | seed: 1
             { at: 5s, restart: { node: n1, version: 25.1 } }, { at: 20s, kill: n1 } | seed: 1
+            { at: 5s, id: k, kill: n1 }, { at: 8s, pause: n2 } | expect: { within 2s of k: { kv.errors: 0 } }
+            { at: 5s, id: k, kill: n1 }, { at: 6s, mark: m } | expect: { within 2s of k: { kv.errors: 0 } }
+            { at: 5s, id: k, drain: n1 }, { at: 6s, pause: n2 } | expect: { within 2s of k: { kv.errors: 0 } }
+            { at: 5s, id: k, kill: n1 } | expect: { after: { kv.p99: < 2x before } }
             """)
     void it_is_taken_without_a_note(String timeline, String more) throws InvalidScenario {
         assertThat(read(timeline, more).notes()).isEmpty();
@@ -46,6 +50,9 @@ class WhatMayRunTest {
             { at: 5s, id: k, isolate: n1 } | after k | 'k' lasts until the horizon
             { at: 5s, id: k, pause: n1, for: 25s } | after | 'k' lasts until the horizon
             { at: 0s, id: k, kill: n1 } | before | 'k' fires at 0s
+            { at: 5s, id: k, kill: n1 }, { at: 7s, id: p, pause: n2 } | within 2s of k | 'p' fires no later than 2s after 'k' is over
+            { at: 5s, id: k, isolate: n1, for: 3s }, { at: 9s, id: p, pause: n2 } | within 2s of k | 'p' fires no later than 2s
+            { at: 5s, id: k, drain: n1 }, { after: k, id: p, pause: n2 } | within 2s of k | 'p' fires no later than 2s
             """)
     void a_scope_without_time_is_noted(String timeline, String scope, String note)
             throws InvalidScenario {
@@ -53,6 +60,25 @@ class WhatMayRunTest {
                 .singleElement()
                 .asString()
                 .contains(note);
+    }
+
+    @Test
+    void a_ratio_without_a_time_before_is_noted() throws InvalidScenario {
+        String file = FILE.formatted(
+                "{ at: 2s, id: k, kill: n1 }", "expect: { after: { kv.p99: < 2x before } }");
+
+        assertThat(ScenarioFile.parse(
+                                "may.yaml", file.replace("kv }", "kv, from: 3s }"), Overrides.NONE)
+                        .notes())
+                .singleElement()
+                .asString()
+                .contains(
+                        "nothing to compare this with: 'k' fires at 2s, and load 'kv' begins at 3s");
+        assertThat(ScenarioFile.parse("may.yaml", file.replace("at: 2s", "at: 0s"), Overrides.NONE)
+                        .notes())
+                .singleElement()
+                .asString()
+                .contains("'k' fires at 0s; make the step later");
     }
 
     @Test

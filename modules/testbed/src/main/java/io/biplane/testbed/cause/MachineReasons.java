@@ -66,7 +66,8 @@ final class MachineReasons {
                 .or(() -> own.map(lost -> lostBetween(lost, host)))
                 .or(() -> stillDelayed(asking, host, step).map(List::of));
         // Others of that machine's messages may be lost, too, and what it worked on wait for them.
-        Optional<Losses.Stretch> other = troubles.loss(host, from, until);
+        Optional<Losses.Stretch> other =
+                troubles.loss(host, from, until).filter(any -> !isTravel(step));
         boolean isFelt = slight.filter(found -> isMeasured(step) && found.kind() == usual)
                 .isPresent();
         if (why.isEmpty()
@@ -179,6 +180,11 @@ final class MachineReasons {
         // A cut alone is told with the node that was asked.
         return holdingUp(step.host(), step.about(), step)
                 .map(why -> cut.orElse(List.of(waited, why)));
+    }
+
+    /** What a request waits for at a replica is a step of its own. */
+    private static boolean isTravel(Step step) {
+        return step.part() == Part.ASK || step.part() == Part.ANSWER;
     }
 
     /** Whether it is known which part of the machine was waited for. */

@@ -39,11 +39,6 @@ import java.util.function.Consumer;
 final class AdminVerbs {
     /** An administrator waits so long for a node's answer before asking another. Our choice. */
     private static final long ANSWER_NANOS = 10_000_000_000L;
-    /**
-     * What has not arrived by then came to nothing. Our choice: a hand-over takes two ways over the
-     * network.
-     */
-    private static final long ARRIVAL_NANOS = 10_000_000_000L;
 
     /** From then on a node that is not live leaves without the end of its drain. Our choice. */
     private static final long DRAIN_NANOS = 30_000_000_000L;
@@ -60,7 +55,7 @@ final class AdminVerbs {
     private final TargetResolver targets;
     private final StepEffects effects;
     private final Waiting waiting;
-    private final HandOvers handOvers = new HandOvers();
+    private final HandOvers handOvers;
 
     /** All whose decommission has begun. */
     private final List<Leaving> marked = new ArrayList<>();
@@ -68,6 +63,7 @@ final class AdminVerbs {
     AdminVerbs(World world, TargetResolver targets, StepEffects effects, Waiting waiting) {
         this.world = world;
         this.waiting = waiting;
+        this.handOvers = new HandOvers(world.simulation());
         this.targets = targets;
         this.effects = effects;
     }
@@ -327,11 +323,13 @@ final class AdminVerbs {
             String name = what == HandOvers.What.LEASE ? "the lease" : "leadership";
             String absent = name + " of " + reference + " did not go to " + to.name();
             progress.awaits(StepOutcome.Ending.NO_EFFECT, absent);
-            handOvers.await(
+            handOvers.ask(
                     what,
                     range.get().id(),
                     to,
-                    world.simulation().nowNanos() + ARRIVAL_NANOS,
+                    () -> to.id()
+                            .ifPresent(node -> handOver.begin(
+                                    range.get().cluster(), range.get().id(), node)),
                     new HandOvers.Listener() {
                         @Override
                         public void arrived() {
@@ -354,13 +352,6 @@ final class AdminVerbs {
                             progress.giveUp();
                         }
                     });
-            world.simulation()
-                    .after(
-                            ARRIVAL_NANOS,
-                            () -> handOvers.expire(world.simulation().nowNanos()));
-            to.id()
-                    .ifPresent(node ->
-                            handOver.begin(range.get().cluster(), range.get().id(), node));
         }
     }
 

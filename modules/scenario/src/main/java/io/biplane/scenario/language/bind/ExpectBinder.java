@@ -232,6 +232,10 @@ final class ExpectBinder {
         Metric metric = entry.key();
         boolean fits = checkMetric(metric, scope.key(), entry.position());
         Optional<Bound> bound = bound(metric, entry.value(), entry.position());
+        if (bound.filter(Bound.TimesBefore.class::isInstance).isPresent()
+                && isOfThisVariant(scope.key())) {
+            noteLackOfCalm(metric, entry.position());
+        }
         return bound.filter(
                         limit -> fits && checkPlace(metric, scope.key(), limit, entry.position()))
                 .map(limit -> new Threshold(
@@ -241,6 +245,16 @@ final class ExpectBinder {
                         metric.text() + " " + limit.text()
                                 + (scope.text().equals("overall") ? "" : " " + scope.text()),
                         entry.position()));
+    }
+
+    /** No mistake: a variant or a seed may leave the step out. */
+    private void noteLackOfCalm(Metric metric, SourcePosition position) {
+        Optional<LoadSpec> load = known.loads().stream()
+                .filter(one -> metric instanceof Metric.OfLoad own && own.load().equals(one.name()))
+                .findFirst();
+        times.lackOfCalm(load)
+                .ifPresent(why -> known.context()
+                        .note(position, "there is nothing to compare this with: " + why));
     }
 
     private boolean checkMetric(Metric metric, Scope scope, SourcePosition position) {

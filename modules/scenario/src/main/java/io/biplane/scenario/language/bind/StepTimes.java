@@ -3,9 +3,12 @@ package io.biplane.scenario.language.bind;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -32,6 +35,8 @@ import java.util.stream.Stream;
 final class StepTimes {
     /** What an advised horizon leaves for a cluster to recover in. Our choice. */
     static final long SPARE_NANOS = 20_000_000_000L;
+
+    private static final String NO_TIME = "there is no time to measure this in: ";
 
     private static final Set<Effect> END_PROCESSES =
             EnumSet.of(Effect.ENDS, Effect.DRAINS_AND_ENDS, Effect.BOOTS, Effect.REPLACES);
@@ -74,12 +79,68 @@ final class StepTimes {
             TimelineStep.meant(within.step(), steps).stream()
                     .min(Comparator.comparingLong(step -> overAt(step)))
                     .ifPresent(first -> checkLeft(within, first, position, context));
+            followedTooSoon(within).ifPresent(why -> context.note(position, NO_TIME + why));
         } else {
             // No mistake: a variant or a seed may leave out the step that is in the way.
-            obstacle(window)
-                    .ifPresent(why ->
-                            context.note(position, "there is no time to measure this in: " + why));
+            obstacle(window).ifPresent(why -> context.note(position, NO_TIME + why));
         }
+    }
+
+    /** Of a bound {@code Nx before}: why nothing comes before the first step to compare with. */
+    Optional<String> lackOfCalm(Optional<LoadSpec> load) {
+        long fromNanos = load.map(own -> own.arrivals().fromNanos()).orElse(0L);
+        return steps.stream()
+                .filter(step ->
+                        step.trigger() instanceof StepTrigger.At && firesAt(step) <= fromNanos)
+                .min(Comparator.comparingLong(this::firesAt))
+                .map(step -> "'" + step.id() + "' fires at " + DurationText.print(firesAt(step))
+                        + (fromNanos == 0
+                                ? ""
+                                : ", and load '" + load.orElseThrow().name() + "' begins at "
+                                        + DurationText.print(fromNanos))
+                        + "; make the step later");
+    }
+
+    /** Empty unless the next step ends the window of each firing before it has begun. */
+    private Optional<String> followedTooSoon(Scope.Within within) {
+        List<TimelineStep> meant = TimelineStep.meant(within.step(), steps);
+        List<TimelineStep> next = meant.stream()
+                .flatMap(step -> steps.stream()
+                        .filter(other -> follows(other, step, within.limitNanos()))
+                        .findFirst()
+                        .stream())
+                .toList();
+        return next.stream()
+                .findFirst()
+                .filter(first -> next.size() == meant.size())
+                .map(first -> "'" + first.id() + "' fires no later than "
+                        + DurationText.print(within.limitNanos()) + " after '" + within.step()
+                        + "' is over; make that later, or the time shorter");
+    }
+
+    /**
+     * Whether a step surely fires behind the end of another one, and no later than so long after.
+     */
+    private boolean follows(TimelineStep next, TimelineStep step, long limitNanos) {
+        if (next.verb() instanceof MarkVerb || hasQuiet) {
+            return false;
+        }
+        if (next.trigger() instanceof StepTrigger.After after) {
+            return step.id().equals(after.stepId())
+                    && after.delayNanos() <= limitNanos
+                    && (after.delayNanos() > 0 || !isOverAtOnce(step));
+        }
+        // Other steps last for as long as their nodes take.
+        boolean isEndKnown = step.trigger() instanceof StepTrigger.At
+                && (isOverAtOnce(step)
+                        || step.verb() instanceof NetworkFault
+                                && step.forNanos().stream()
+                                        .anyMatch(nanos -> overAt(step) == firesAt(step) + nanos));
+        long nanos = firesAt(next) - overAt(step);
+        return isEndKnown
+                && next.trigger() instanceof StepTrigger.At
+                && nanos > 0
+                && nanos <= limitNanos;
     }
 
     /** Of {@code before} and {@code after}. */

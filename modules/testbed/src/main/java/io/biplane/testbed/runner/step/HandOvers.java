@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner.step;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceListener;
@@ -13,12 +14,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Waits for leases and leaderships that were asked to move, and tells when one has arrived or why
- * it will not.
- */
+/** Asks leases and leaderships to move, and tells when one has arrived or why it will not. */
 public final class HandOvers implements TraceListener {
+    /**
+     * What has not arrived by then came to nothing. Our choice: a hand-over takes two ways over the
+     * network.
+     */
+    private static final long ARRIVAL_NANOS = 10_000_000_000L;
+
+    /**
+     * For so long a holder that does not lead is asked again. Our choice; CockroachDB's
+     * {@code AdminTransferLease} tries again, too.
+     */
+    private static final long ASKING_NANOS = 3_000_000_000L;
+
+    private static final long ASKING_PAUSE_NANOS = 50_000_000L;
+
+    private final Simulation simulation;
     private final List<Awaited> awaited = new ArrayList<>();
+
+    /** Those of them whose holder did not lead when it was asked. */
+    private final List<Awaited> early = new ArrayList<>();
+
+    /** In the time of that simulation, whose changes of state it has to be told. */
+    public HandOvers(Simulation simulation) {
+        this.simulation = simulation;
+    }
 
     /** What is handed over. */
     public enum What {
@@ -41,10 +62,15 @@ public final class HandOvers implements TraceListener {
      * Something on its way.
      *
      * @param to where it is to arrive
-     * @param untilNanos by the simulation's time; what arrives later came for another reason
+     * @param sinceNanos when it was first asked for, by the simulation's time
      */
     private record Awaited(
-            What what, RangeId range, SimNode to, long untilNanos, Listener listener) {
+            What what,
+            RangeId range,
+            SimNode to,
+            long sinceNanos,
+            Runnable asking,
+            Listener listener) {
         /** The range among those of all clusters. */
         String name() {
             return SimClusters.beside(to.name(), range);
@@ -52,20 +78,25 @@ public final class HandOvers implements TraceListener {
     }
 
     /**
-     * Tells the listener at the instant the node has it, or is refused it; or when it is given up:
-     * by {@link #expire}, or as somebody asks for the same to go elsewhere, or again.
+     * Asks for a hand-over. Tells the listener at the instant the node has it, or is refused it; or
+     * when it is given up: after ten seconds, or as somebody asks for the same to go elsewhere, or
+     * again.
+     *
+     * @param asking asks whoever has it now
      */
-    public void await(What what, RangeId range, SimNode to, long untilNanos, Listener listener) {
+    public void ask(What what, RangeId range, SimNode to, Runnable asking, Listener listener) {
         String name = SimClusters.beside(to.name(), range);
         List<Awaited> overtaken =
                 take(hope -> hope.what() == what && hope.name().equals(name));
-        awaited.add(new Awaited(what, range, to, untilNanos, listener));
+        awaited.add(new Awaited(what, range, to, simulation.nowNanos(), asking, listener));
         overtaken.forEach(hope -> hope.listener().givenUp("before another step asked for it"));
+        simulation.after(ARRIVAL_NANOS, this::expire);
+        asking.run();
     }
 
-    /** Gives up what was to arrive by now. */
-    public void expire(long nowNanos) {
-        take(hope -> hope.untilNanos() <= nowNanos)
+    /** What arrives later comes for another reason. */
+    private void expire() {
+        take(hope -> simulation.nowNanos() - hope.sinceNanos() >= ARRIVAL_NANOS)
                 .forEach(hope -> hope.listener().givenUp("in time"));
     }
 
@@ -81,9 +112,27 @@ public final class HandOvers implements TraceListener {
             arrived(What.LEADERSHIP, elected.range(), changed);
         } else if (change instanceof KvServerChange.TransferRefused refused) {
             String name = SimClusters.beside(changed.host(), refused.range());
-            take(hope -> hope.name().equals(name)
+            awaited.stream()
+                    .filter(hope -> hope.name().equals(name)
                             && hope.to().id().equals(Optional.of(refused.to())))
-                    .forEach(hope -> hope.listener().refused(refused.reason()));
+                    .toList()
+                    .forEach(hope -> refused(hope, refused.reason()));
+        }
+    }
+
+    /** To a holder that has just come to lead all others lag, until it has heard from them. */
+    private void refused(Awaited hope, String reason) {
+        if (reason.equals(KvServerChange.TransferRefused.NOT_LEADER)) {
+            early.add(hope);
+        }
+        if (early.contains(hope) && simulation.nowNanos() - hope.sinceNanos() < ASKING_NANOS) {
+            simulation.after(ASKING_PAUSE_NANOS, () -> {
+                if (awaited.contains(hope)) {
+                    hope.asking().run();
+                }
+            });
+        } else {
+            take(hope::equals).forEach(over -> over.listener().refused(reason));
         }
     }
 
@@ -98,6 +147,7 @@ public final class HandOvers implements TraceListener {
     private List<Awaited> take(Predicate<Awaited> isAbout) {
         List<Awaited> taken = awaited.stream().filter(isAbout).toList();
         awaited.removeAll(taken);
+        early.removeAll(taken);
         return taken;
     }
 }

@@ -36,6 +36,9 @@ public record Starts(
      */
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
+    /** Between two looks at the faults, which cost a fortieth of a run at each poll. Our choice. */
+    private static final long LOOK_NANOS = 100_000_000L;
+
     /**
      * Whether each of some nodes, which have just been started, serves or will not, or neither has
      * happened for too long. Is to be polled.
@@ -48,6 +51,7 @@ public record Starts(
                 new ArrayList<>(nodes.stream().map(DisruptedNode::new).toList());
         return new BooleanSupplier() {
             private long sinceNanos = nowNanos.getAsLong();
+            private long lookAtNanos = sinceNanos;
 
             @Override
             public boolean getAsBoolean() {
@@ -55,13 +59,18 @@ public record Starts(
                 if (open.isEmpty()) {
                     return true;
                 }
+                long now = nowNanos.getAsLong();
+                if (now < lookAtNanos) {
+                    return false;
+                }
+                lookAtNanos = now + LOOK_NANOS;
                 Set<String> faulty = underFaults.get();
                 if (open.stream()
                         .map(DisruptedNode::machine)
                         .anyMatch(node -> isHindered(node, faulty) || lacksRanges(node, faulty))) {
-                    sinceNanos = nowNanos.getAsLong();
+                    sinceNanos = now;
                 }
-                if (nowNanos.getAsLong() - sinceNanos >= PATIENCE_NANOS + slackNanos) {
+                if (now - sinceNanos >= PATIENCE_NANOS + slackNanos) {
                     end(List.copyOf(open));
                 }
                 return open.isEmpty();
