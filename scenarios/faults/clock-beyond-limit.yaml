@@ -40,8 +40,9 @@ timeline:
   # Clients that log in alone go to the nodes in turn; among those of near, all may miss n5. Each has asked once by now.
   - { at: 725ms, id: spread, connection_storm: { load: kv } }
 
-  # 220 ms a second: across 400 ms after 1.8 s, so a probe, one a second, sees it before the end, at 660 ms. Then as far behind.
-  - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 220000ppm }, for: 3s }
+  # 270 ms a second: across 400 ms after 1.5 s. A probe, one a second, sees that, and has it confirmed before the end, though it
+  # waits 400 ms for n5. Then the clock falls behind.
+  - { at: 1500ms, id: drifts, clock_skew: { node: n3, drift: 270000ppm }, for: 3s }
   - { after: drifts, id: back, clock_skew: { node: n3, drift: -220000ppm }, for: 3s }
   - { after: back, id: drifts-again, restart: n3 }
 
