@@ -60,10 +60,15 @@ final class AdminVerbs {
     /** All whose decommission has begun. */
     private final List<Leaving> marked = new ArrayList<>();
 
-    AdminVerbs(World world, TargetResolver targets, StepEffects effects, Waiting waiting) {
+    AdminVerbs(
+            World world,
+            TargetResolver targets,
+            StepEffects effects,
+            Waiting waiting,
+            HandOvers handOvers) {
         this.world = world;
         this.waiting = waiting;
-        this.handOvers = new HandOvers(world.simulation());
+        this.handOvers = handOvers;
         this.targets = targets;
         this.effects = effects;
     }
@@ -75,11 +80,6 @@ final class AdminVerbs {
         table.add(AdminVerb.Sql.class, this::sql);
         table.add(AdminVerb.TransferLease.class, this::transferLease);
         table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
-    }
-
-    /** Watches leases and leaderships arrive. */
-    HandOvers handOvers() {
-        return handOvers;
     }
 
     void transferLease(AdminVerb.TransferLease transfer, Firing firing) {

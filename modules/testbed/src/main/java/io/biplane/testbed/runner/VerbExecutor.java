@@ -18,6 +18,7 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.budget.BudgetGuard;
 import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.HandOvers;
 import io.biplane.testbed.runner.step.PendingRemedies;
 import io.biplane.testbed.runner.step.Spares;
 import io.biplane.testbed.runner.step.Starts;
@@ -198,8 +199,9 @@ final class VerbExecutor {
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, judge, () -> isOver);
         this.lasting =
                 new LastingFaults(world, new SelfEnded(world, judge), disruptions, starts, waiting);
-        AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting);
-        world.simulation().trace().onStateChange(admin.handOvers());
+        HandOvers handOvers = new HandOvers(world.simulation());
+        world.simulation().trace().onStateChange(handOvers);
+        AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting, handOvers);
         this.table = new VerbTable(
                 nodes, admin, new FaultVerbs(faults, lasting, targets::range, world), lasting);
     }

@@ -19,7 +19,7 @@ class VerbTableTest {
                 new LastingFaults(null, new SelfEnded(null, null), null, null, null);
         VerbTable table = new VerbTable(
                 nodes,
-                new AdminVerbs(null, null, null, null),
+                new AdminVerbs(null, null, null, null, null),
                 new FaultVerbs(null, lasting, null, null),
                 lasting);
 
