@@ -243,6 +243,9 @@ final class RunChaos implements Chaos {
         public void heal() {
             RunningTest test = RunningTest.here();
             boolean isHealable = step.verb().facts().takesFor();
+            if (isGivenUp(step)) {
+                return;
+            }
             if (window(step).isEmpty()) {
                 if (!isHealable) {
                     throw new TestMistake(

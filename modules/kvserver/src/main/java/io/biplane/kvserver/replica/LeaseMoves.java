@@ -249,11 +249,20 @@ final class LeaseMoves {
      */
     void transfer(NodeId to, Timestamp readSummary) {
         boolean isKnown = group.core().isLeader() || group.leaderNode().equals(Optional.of(to));
-        if (isKnown || !leasing.holds()) {
+        if (isKnown || !leasing.holds() || hasNoOtherWayOut()) {
             handOver(to, readSummary);
         } else {
             refuse(to, leaseObstacle(to).orElse(KvServerChange.TransferRefused.NOT_LEADER));
         }
+    }
+
+    /**
+     * Whether this node drains and the leader cannot have the lease. A holder that lags is given no
+     * leadership, so that each of the two would wait for the other.
+     */
+    private boolean hasNoOtherWayOut() {
+        return context.isDraining(context.self())
+                && group.leaderNode().flatMap(this::leaseObstacle).isPresent();
     }
 
     private void handOver(NodeId to, Timestamp readSummary) {

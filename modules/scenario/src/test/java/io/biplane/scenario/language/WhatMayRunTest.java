@@ -39,6 +39,8 @@ class WhatMayRunTest {
             { at: 5s, id: k, kill: n1 }, { at: 8s, pause: n2 } | expect: { within 2s of k: { kv.errors: 0 } }
             { at: 5s, id: k, kill: n1 }, { at: 6s, mark: m } | expect: { within 2s of k: { kv.errors: 0 } }
             { at: 5s, id: k, drain: n1 }, { at: 6s, pause: n2 } | expect: { within 2s of k: { kv.errors: 0 } }
+            { at: 3s, id: k, kill: n1 }, { at: 4s, pause: n2 } | "budget: { max_unavailable: 1 }\nexpect: { within 2s of k: { kv.errors: 0 } }"
+            { at: 3s, id: k, kill: n1 }, { at: 4s, id: p, pause: n2 } | "omit: [p]\nexpect: { within 2s of k: { kv.errors: 0 } }"
             { at: 5s, id: k, kill: n1 } | expect: { after: { kv.p99: < 2x before } }
             """)
     void it_is_taken_without_a_note(String timeline, String more) throws InvalidScenario {

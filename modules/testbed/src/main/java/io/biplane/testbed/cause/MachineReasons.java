@@ -66,8 +66,7 @@ final class MachineReasons {
                 .or(() -> own.map(lost -> lostBetween(lost, host)))
                 .or(() -> stillDelayed(asking, host, step).map(List::of));
         // Others of that machine's messages may be lost, too, and what it worked on wait for them.
-        Optional<Losses.Stretch> other =
-                troubles.loss(host, from, until).filter(any -> !isTravel(step));
+        Optional<Losses.Stretch> other = otherLoss(host, step);
         boolean isFelt = slight.filter(found -> isMeasured(step) && found.kind() == usual)
                 .isPresent();
         if (why.isEmpty()
@@ -182,9 +181,14 @@ final class MachineReasons {
                 .map(why -> cut.orElse(List.of(waited, why)));
     }
 
-    /** What a request waits for at a replica is a step of its own. */
-    private static boolean isTravel(Step step) {
-        return step.part() == Part.ASK || step.part() == Part.ANSWER;
+    /** On its way there or back a request waits for no third machine. */
+    private Optional<Losses.Stretch> otherLoss(String host, Step step) {
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        if (step.part() == Part.ANSWER && !step.about().isEmpty()) {
+            return troubles.loss(host, step.about(), from, until);
+        }
+        return step.part() == Part.ASK ? Optional.empty() : troubles.loss(host, from, until);
     }
 
     /** Whether it is known which part of the machine was waited for. */

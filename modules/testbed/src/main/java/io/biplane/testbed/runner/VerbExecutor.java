@@ -199,8 +199,7 @@ final class VerbExecutor {
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, judge, () -> isOver);
         this.lasting =
                 new LastingFaults(world, new SelfEnded(world, judge), disruptions, starts, waiting);
-        HandOvers handOvers = new HandOvers(world.simulation());
-        world.simulation().trace().onStateChange(handOvers);
+        HandOvers handOvers = HandOvers.watching(world.simulation());
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting, handOvers);
         this.table = new VerbTable(
                 nodes, admin, new FaultVerbs(faults, lasting, targets::range, world), lasting);

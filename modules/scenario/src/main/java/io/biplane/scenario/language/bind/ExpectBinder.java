@@ -39,6 +39,9 @@ final class ExpectBinder {
     private final Variant variant;
     private final StepTimes times;
 
+    /** Whether no step is left out, or made to wait by a budget. */
+    private final boolean isAsWritten;
+
     /** Labels of variants that something is expected of. */
     private final Set<String> meant = new TreeSet<>();
 
@@ -52,7 +55,13 @@ final class ExpectBinder {
      * @param variant the one that is bound
      * @param times of the timeline's steps
      */
-    ExpectBinder(Known known, List<Variant> variants, Variant variant, StepTimes times) {
+    ExpectBinder(
+            Known known,
+            List<Variant> variants,
+            Variant variant,
+            StepTimes times,
+            boolean isAsWritten) {
+        this.isAsWritten = isAsWritten;
         this.times = times;
         this.known = known;
         this.variants = variants;
@@ -162,6 +171,9 @@ final class ExpectBinder {
         scope.window().reference().ifPresent(step -> known.checkStep(step, position));
         if (isOfThisVariant(scope)) {
             times.checkRoom(scope.window(), position, known.context());
+            if (isAsWritten) {
+                times.noteNextStep(scope.window(), position, known.context());
+            }
         }
         scope.variant().ifPresent(label -> checkVariant(label, position));
         int failuresBefore = known.context().failures();
@@ -232,7 +244,8 @@ final class ExpectBinder {
         Metric metric = entry.key();
         boolean fits = checkMetric(metric, scope.key(), entry.position());
         Optional<Bound> bound = bound(metric, entry.value(), entry.position());
-        if (bound.filter(Bound.TimesBefore.class::isInstance).isPresent()
+        if (isAsWritten
+                && bound.filter(Bound.TimesBefore.class::isInstance).isPresent()
                 && isOfThisVariant(scope.key())) {
             noteLackOfCalm(metric, entry.position());
         }

@@ -334,7 +334,9 @@ public final class ScenarioBinder {
                 !fields.isBroken(ScenarioKeys.TIMELINE) && !fields.isBroken(ScenarioKeys.HORIZON);
         StepTimes times =
                 new StepTimes(isWhole ? timeline : List.of(), horizonNanos, hasQuiet(fields));
-        return new ExpectBinder(known, identity.variants(), identity.variant(), times)
+        boolean isAsWritten = Stream.of(ScenarioKeys.BUDGET, ScenarioKeys.OMIT, ScenarioKeys.FAULTS)
+                .allMatch(key -> fields.optional(key).isEmpty());
+        return new ExpectBinder(known, identity.variants(), identity.variant(), times, isAsWritten)
                 .bind(
                         fields.optional(ScenarioKeys.EXPECT).orElse(ExpectShape.EXPECT.sample()),
                         fields.position(ScenarioKeys.TITLE))

@@ -79,10 +79,18 @@ final class StepTimes {
             TimelineStep.meant(within.step(), steps).stream()
                     .min(Comparator.comparingLong(step -> overAt(step)))
                     .ifPresent(first -> checkLeft(within, first, position, context));
-            followedTooSoon(within).ifPresent(why -> context.note(position, NO_TIME + why));
         } else {
             // No mistake: a variant or a seed may leave out the step that is in the way.
             obstacle(window).ifPresent(why -> context.note(position, NO_TIME + why));
+        }
+    }
+
+    /**
+     * Notes a {@code within} that the next step cuts off, if all steps fire as they are written.
+     */
+    void noteNextStep(Scope.Window window, SourcePosition position, ReadContext context) {
+        if (window instanceof Scope.Within within) {
+            followedTooSoon(within).ifPresent(why -> context.note(position, NO_TIME + why));
         }
     }
 
@@ -122,7 +130,7 @@ final class StepTimes {
      * Whether a step surely fires behind the end of another one, and no later than so long after.
      */
     private boolean follows(TimelineStep next, TimelineStep step, long limitNanos) {
-        if (next.verb() instanceof MarkVerb || hasQuiet) {
+        if (next.verb() instanceof MarkVerb) {
             return false;
         }
         if (next.trigger() instanceof StepTrigger.After after) {

@@ -36,9 +36,15 @@ public final class HandOvers implements TraceListener {
     /** Those of them whose holder did not lead when it was asked. */
     private final List<Awaited> early = new ArrayList<>();
 
-    /** In the time of that simulation, whose changes of state it has to be told. */
-    public HandOvers(Simulation simulation) {
+    private HandOvers(Simulation simulation) {
         this.simulation = simulation;
+    }
+
+    /** Those of a simulation, whose changes of state it is told from now on. */
+    public static HandOvers watching(Simulation simulation) {
+        HandOvers handOvers = new HandOvers(simulation);
+        simulation.trace().onStateChange(handOvers);
+        return handOvers;
     }
 
     /** What is handed over. */
