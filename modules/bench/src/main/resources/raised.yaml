@@ -1,33 +1,26 @@
 # yaml-language-server: $schema=../../../../../docs/scenario.schema.json
-scenario: a finalization that raises some nodes, for planted bugs
+scenario: the epoch of a dead node, for planted bugs
 description: >-
-  All processes end while the node that finalizes tells the others of 25.2. Nobody tells them again: with some seeds one node wants
-  leader leases from then on, and its followers know of none.
+  Who wants the epoch lease of a dead node raises its epoch first.
 
 clusters:
   east:
     nodes: 3
-    version: "25.1"
+    version: "24.1"
     storage: heap
     virtual_clusters:
       main: { ranges: 1 }
-    settings: { cluster.auto_upgrade.enabled: false }
-
-timings: { start: 200ms }
-network: { between_zones: 10ms ± 0.1ms }
+    replicas: { main.kv: { nodes: [n1, n2, n3], lease: n1 } }
 
 load:
-  kv: { workload: kv, clients: 3, rate: 8/s, read_percent: 40, keys: 10, timeout: 3s }
+  kv: { workload: kv, clients: 6, rate: 10/s, read_percent: 50, keys: 20 }
 
 timeline:
-  - { at: 100ms, id: new, upgrade_binary: { node: all_nodes, version: "25.2" } }
-  - { after: new, wait: 1s, id: begun, mark: begun }
-  - { after: begun, id: raised, sql: "SET CLUSTER SETTING version = '25.2'" }
-  - { after: begun, wait: 44ms..54ms, id: lost, kill: all_nodes, for: 200ms }
+  - { at: 1s, id: dies, kill: n1 }
 
-budget: { quiet: [[20s, 40s]] }
 warmup: 0s
-horizon: 40s
+horizon: 18s
 
 expect:
-  always: [raft_safety, single_leaseholder, tenant_isolation, version_order, no_lost_writes(kv), linearizable(kv)]
+  sometimes: [epoch_bumped]
+  overall: { epoch_bumped: ">= 1", kv.unavailable: < 15s }
