@@ -419,7 +419,10 @@ public final class Reasons {
     private Optional<List<Cause>> unheard(Step step, Lane.Segment lease) {
         String holder = lease.value();
         Optional<Losses.Stretch> lost = troubles.loss(holder, step.fromNanos(), step.untilNanos());
-        boolean keepsIt = lease.untilNanos() >= step.untilNanos() - 1;
+        long last = step.untilNanos() - 1;
+        boolean keepsIt = troubles.holder(Lane.Kind.LEASE, step.about(), last).isPresent()
+                && troubles.segments(Lane.Kind.LEASE, step.about(), step.fromNanos(), last)
+                        .allMatch(segment -> segment.value().equals(holder));
         // One that has just been given the lease refuses until it has applied that.
         boolean isNew = lost.isEmpty() && step.fromNanos() - lease.fromNanos() < SLOW_NANOS;
         if (isNew || !keepsIt && lost.filter(troubles::isCut).isEmpty()) {

@@ -367,11 +367,15 @@ public record Troubles(
     // ------------------------------------------------------------------ lanes
 
     Optional<Lane.Segment> segment(Lane.Kind kind, String subject, long at) {
+        return segments(kind, subject, at, at).findFirst();
+    }
+
+    /** Those that touch a stretch; a holder has one for each kind of its lease. */
+    Stream<Lane.Segment> segments(Lane.Kind kind, String subject, long from, long until) {
         return lanes.stream()
                 .filter(lane -> lane.kind() == kind && lane.subject().equals(subject))
                 .flatMap(lane -> lane.segments().stream())
-                .filter(segment -> segment.fromNanos() <= at && segment.untilNanos() >= at)
-                .findFirst();
+                .filter(segment -> segment.fromNanos() <= until && segment.untilNanos() >= from);
     }
 
     Optional<String> holder(Lane.Kind kind, String subject, long at) {
