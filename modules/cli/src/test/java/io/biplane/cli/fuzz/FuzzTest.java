@@ -159,7 +159,7 @@ class FuzzTest {
                 """)).isEmpty();
     }
 
-    /** Between them they have each rule on closed loads and on times that may be longer. */
+    /** Between them they have the waits of closed loads, and the plain cases of LongerTimes. */
     @ParameterizedTest
     @ValueSource(ints = {15, 38, 40})
     @Tag("slow")

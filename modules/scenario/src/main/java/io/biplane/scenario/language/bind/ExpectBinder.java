@@ -40,7 +40,7 @@ final class ExpectBinder {
     private final StepTimes times;
 
     /** Whether no step is left out, or made to wait by a budget. */
-    private final boolean isAsWritten;
+    private final boolean areTimesSure;
 
     /** Labels of variants that something is expected of. */
     private final Set<String> meant = new TreeSet<>();
@@ -60,8 +60,8 @@ final class ExpectBinder {
             List<Variant> variants,
             Variant variant,
             StepTimes times,
-            boolean isAsWritten) {
-        this.isAsWritten = isAsWritten;
+            boolean areTimesSure) {
+        this.areTimesSure = areTimesSure;
         this.times = times;
         this.known = known;
         this.variants = variants;
@@ -171,7 +171,7 @@ final class ExpectBinder {
         scope.window().reference().ifPresent(step -> known.checkStep(step, position));
         if (isOfThisVariant(scope)) {
             times.checkRoom(scope.window(), position, known.context());
-            if (isAsWritten) {
+            if (areTimesSure) {
                 times.noteNextStep(scope.window(), position, known.context());
             }
         }
@@ -244,7 +244,7 @@ final class ExpectBinder {
         Metric metric = entry.key();
         boolean fits = checkMetric(metric, scope.key(), entry.position());
         Optional<Bound> bound = bound(metric, entry.value(), entry.position());
-        if (isAsWritten
+        if (areTimesSure
                 && bound.filter(Bound.TimesBefore.class::isInstance).isPresent()
                 && isOfThisVariant(scope.key())) {
             noteLackOfCalm(metric, entry.position());

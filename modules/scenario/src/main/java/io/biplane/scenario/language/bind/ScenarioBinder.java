@@ -334,9 +334,10 @@ public final class ScenarioBinder {
                 !fields.isBroken(ScenarioKeys.TIMELINE) && !fields.isBroken(ScenarioKeys.HORIZON);
         StepTimes times =
                 new StepTimes(isWhole ? timeline : List.of(), horizonNanos, hasQuiet(fields));
-        boolean isAsWritten = Stream.of(ScenarioKeys.BUDGET, ScenarioKeys.OMIT, ScenarioKeys.FAULTS)
+        boolean areTimesSure = Stream.of(
+                        ScenarioKeys.BUDGET, ScenarioKeys.OMIT, ScenarioKeys.FAULTS)
                 .allMatch(key -> fields.optional(key).isEmpty());
-        return new ExpectBinder(known, identity.variants(), identity.variant(), times, isAsWritten)
+        return new ExpectBinder(known, identity.variants(), identity.variant(), times, areTimesSure)
                 .bind(
                         fields.optional(ScenarioKeys.EXPECT).orElse(ExpectShape.EXPECT.sample()),
                         fields.position(ScenarioKeys.TITLE))
