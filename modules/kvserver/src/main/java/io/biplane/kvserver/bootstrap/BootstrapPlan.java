@@ -154,6 +154,7 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
                         descriptor,
                         descriptor.replicas().get(0).node(),
                         pinnedByStart.containsKey(span.start()),
+                        replicationByStart.get(span.start()),
                         held));
             }
             return new BootstrapPlan(seeds);

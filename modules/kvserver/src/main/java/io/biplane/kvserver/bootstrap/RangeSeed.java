@@ -13,10 +13,15 @@ import java.util.List;
  * @param preferredLeaseholder the node that campaigns and takes the lease at start-up, so that load
  *     begins warm; it has a replica
  * @param isPinned whether somebody has named its nodes, and so relies on who has the lease
+ * @param wantedVoters how many it is to have when nodes suffice
  * @param rows what the range holds to begin with, by key; all keys lie in the span
  */
 public record RangeSeed(
-        RangeDescriptor descriptor, NodeId preferredLeaseholder, boolean isPinned, List<Row> rows) {
+        RangeDescriptor descriptor,
+        NodeId preferredLeaseholder,
+        boolean isPinned,
+        int wantedVoters,
+        List<Row> rows) {
     /** One initial key and value. */
     public record Row(Key key, byte[] value) {}
 

@@ -9,6 +9,7 @@ import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.settings.kv.KvConfig;
@@ -63,7 +64,10 @@ public record KvNodeConfig(
         return new KvNodeConfig(
                 ids,
                 cluster,
-                ReplicaSettings.of(KvConfig.defaults(), KvCostModel.defaults()),
+                ReplicaSettings.of(
+                        KvConfig.defaults(),
+                        KvCostModel.defaults(),
+                        SpanConfigs.of(cluster.plan())),
                 version,
                 HeapEngine::open,
                 ReplicaObserver.NONE);

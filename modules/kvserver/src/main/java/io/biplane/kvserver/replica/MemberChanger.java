@@ -270,11 +270,11 @@ final class MemberChanger {
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
         } else if (lag.isSmall(learner.get(), context.nowNanos())) {
-            boolean swaps = wanted.remove().filter(now::isOn).isPresent();
-            propose(
-                    swaps
-                            ? Members.joint(now, incoming, wanted.remove().get())
-                            : Members.promoted(now, incoming));
+            if (wanted.remove().filter(now::isOn).isPresent()) {
+                propose(Members.joint(now, incoming, wanted.remove().get()));
+            } else if (probe.hasQuorumOf(Members.promoted(now, incoming))) {
+                propose(Members.promoted(now, incoming));
+            }
         }
     }
 
@@ -339,8 +339,9 @@ final class MemberChanger {
 
     /**
      * Asks who is there, by an empty entry. A voter that nobody replaces may be one that the quorum
-     * needs: those that have just died are live by their records, and caught up if nothing is
-     * written. Source: CockroachDB {@code FilterUnremovableReplicas}.
+     * needs, and one more may raise it beyond those that are there: those that have just died are
+     * live by their records, and caught up if nothing is written. Source: CockroachDB
+     * {@code FilterUnremovableReplicas}.
      */
     private final class QuorumProbe {
         /** Of the entry; 0 before there is one. */

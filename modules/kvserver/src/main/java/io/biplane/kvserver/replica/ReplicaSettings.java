@@ -1,6 +1,7 @@
 package io.biplane.kvserver.replica;
 
 import io.biplane.kv.config.KvCostModel;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.raft.config.RaftConfig;
 import io.biplane.settings.kv.KvConfig;
 
@@ -11,16 +12,19 @@ import java.util.function.UnaryOperator;
  *
  * @param config timings
  * @param costs CPU charges
+ * @param spans how many voters the ranges are to have
  * @param raft last word on each replica's Raft configuration; identity in any ordinary run
  * @param plantedBug {@link PlantedKvBug#NONE} in any honest run
  */
 public record ReplicaSettings(
         KvConfig config,
         KvCostModel costs,
+        SpanConfigs spans,
         UnaryOperator<RaftConfig> raft,
         PlantedKvBug plantedBug) {
     /** An honest node's. */
-    public static ReplicaSettings of(KvConfig config, KvCostModel costs) {
-        return new ReplicaSettings(config, costs, UnaryOperator.identity(), PlantedKvBug.NONE);
+    public static ReplicaSettings of(KvConfig config, KvCostModel costs, SpanConfigs spans) {
+        return new ReplicaSettings(
+                config, costs, spans, UnaryOperator.identity(), PlantedKvBug.NONE);
     }
 }

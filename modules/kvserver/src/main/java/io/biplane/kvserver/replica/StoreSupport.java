@@ -74,9 +74,14 @@ final class StoreSupport implements LeaderSupport {
     }
 
     @Override
+    public boolean needsPromises() {
+        return isWanted() && asksForPromises();
+    }
+
+    @Override
     public boolean wouldBeSupportedBy(ReplicaId follower) {
         SupportView view = context.node().views().support().current();
-        if (!isWanted() || !asksForPromises() || view.isHeldBack()) {
+        if (!needsPromises() || view.isHeldBack()) {
             return true;
         }
         Timestamp now = context.node().views().clock().peek();

@@ -8,7 +8,6 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.LivenessView;
-import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaStatus;
 import io.biplane.settings.kv.KvConfig;
@@ -23,10 +22,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Replaces replicas on nodes that are dead by liveness or leave the cluster, and finishes
- * membership changes left half done, for the ranges whose lease and leadership are here; one range
- * at a time. Source: CockroachDB {@code replicate_queue.go}, dead and decommissioning replica
- * replacement.
+ * Replaces replicas on nodes that are dead by liveness or leave the cluster, adds those that a
+ * range lacks, and finishes membership changes left half done, for the ranges whose lease and
+ * leadership are here; one range at a time. Source: CockroachDB {@code replicate_queue.go}.
  */
 final class ReplicateQueue implements StoreQueue {
     /**
@@ -129,8 +127,17 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     private boolean needsRepair(RangeDescriptor descriptor) {
+        LivenessView liveness = setup.views().liveness().current();
+        boolean isHalfGrown = descriptor.replicas().size() % 2 == 0 && lacks(descriptor, liveness);
         return descriptor.isChanging()
-                || !toReplace(descriptor, setup.views().liveness().current()).isEmpty();
+                || isHalfGrown
+                || !toReplace(descriptor, liveness).isEmpty();
+    }
+
+    private boolean lacks(RangeDescriptor descriptor, LivenessView liveness) {
+        int nodes = liveness.active().size();
+        return descriptor.replicas().size()
+                < setup.settings().spans().neededVoters(descriptor, nodes);
     }
 
     /**
@@ -215,12 +222,32 @@ final class ReplicateQueue implements StoreQueue {
             return Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
         }
         for (NodeId node : toReplace(descriptor, liveness)) {
-            Optional<NodeId> target = target(descriptor, node, liveness, counts);
+            Optional<NodeId> target = target(descriptor, Optional.of(node), liveness, counts);
             if (target.isPresent() || isSpared(descriptor, node, liveness)) {
                 return Optional.of(new Replica.ChangeReplicas(target, Optional.of(node)));
             }
         }
-        return Optional.empty();
+        if (!lacks(descriptor, liveness) || wouldBeFragile(descriptor, liveness)) {
+            return Optional.empty();
+        }
+        return target(descriptor, Optional.empty(), liveness, counts)
+                .map(node -> new Replica.ChangeReplicas(Optional.of(node), Optional.empty()));
+    }
+
+    /**
+     * Whether one more voter would leave an even number, which bears no more failures and has more
+     * nodes that may fail. Source: CockroachDB {@code CheckAvoidsFragileQuorum}.
+     */
+    private boolean wouldBeFragile(RangeDescriptor descriptor, LivenessView liveness) {
+        return descriptor.replicas().size() % 2 == 1
+                && free(descriptor, liveness).size() < 2;
+    }
+
+    /** The living nodes that have no replica of a range, by id. */
+    private List<NodeId> free(RangeDescriptor descriptor, LivenessView liveness) {
+        return liveness.records().keySet().stream()
+                .filter(node -> !descriptor.isOn(node) && state(liveness, node) == NodeState.LIVE)
+                .toList();
     }
 
     /** The nodes of a range that are dead or leave; those that still vote come last. */
@@ -273,22 +300,18 @@ final class ReplicateQueue implements StoreQueue {
      */
     private Optional<NodeId> target(
             RangeDescriptor descriptor,
-            NodeId leaving,
+            Optional<NodeId> leaving,
             LivenessView liveness,
             TreeMap<NodeId, Integer> counts) {
         List<Locality> taken = descriptor.replicas().stream()
                 .map(ReplicaDescriptor::node)
-                .filter(node -> !node.equals(leaving))
+                .filter(node -> !leaving.equals(Optional.of(node)))
                 .map(this::place)
                 .toList();
         List<NodeId> failed = tried.getOrDefault(descriptor.id(), List.of());
         Optional<NodeId> best = Optional.empty();
         long bestScore = Long.MAX_VALUE;
-        for (NodeId node : liveness.records().keySet()) {
-            if (Members.on(descriptor, node).isPresent()
-                    || state(liveness, node) != NodeState.LIVE) {
-                continue;
-            }
+        for (NodeId node : free(descriptor, liveness)) {
             long score = (place(node).tiersSharedWith(taken) << 48)
                     + (setup.isConnected(node) ? 0 : 1L << 47)
                     + ((long) Collections.frequency(failed, node) << 24)

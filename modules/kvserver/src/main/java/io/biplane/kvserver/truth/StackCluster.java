@@ -16,6 +16,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.node.KvNode;
 import io.biplane.kvserver.node.KvNodeConfig;
 import io.biplane.kvserver.node.KvServerWire;
@@ -92,6 +93,7 @@ final class StackCluster implements AutoCloseable {
         settings = new ReplicaSettings(
                 KvConfig.defaults(),
                 KvCostModel.FREE,
+                SpanConfigs.of(plan),
                 raft -> raft.with(setting.bug()),
                 PlantedKvBug.NONE);
         RangeDescriptor range = plan.rangeOf(watched);

@@ -21,6 +21,7 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.gossip.StoreCapacities;
@@ -141,7 +142,7 @@ class PromiseAfterRestartTest {
                         services,
                         engine,
                         views,
-                        ReplicaSettings.of(config, KvCostModel.defaults()),
+                        ReplicaSettings.of(config, KvCostModel.defaults(), SpanConfigs.NONE),
                         new ReplicaNode.Ports(
                                 nobody.narrow(),
                                 nobody.narrow(),

@@ -123,11 +123,13 @@ final class Fortification {
     /** @param isWatched whether somebody asks who is no part of the run */
     private long presentSupportNanos(long nowNanos, boolean isWatched) {
         long reached = s.tracker.reachedByQuorum(progress -> supportOf(progress, isWatched));
-        return reached == Long.MAX_VALUE
-                ? nowNanos
-                        + Math.max(
-                                s.config.timing().timeoutNanosMin(), s.support.usefulPromiseNanos())
-                : reached;
+        if (reached != Long.MAX_VALUE) {
+            return reached;
+        }
+        boolean hasPromised = withPromised(0) != Long.MIN_VALUE;
+        long lengthNanos =
+                Math.max(s.config.timing().timeoutNanosMin(), s.support.usefulPromiseNanos());
+        return hasPromised || s.support.needsPromises() ? nowNanos + lengthNanos : 0;
     }
 
     /**

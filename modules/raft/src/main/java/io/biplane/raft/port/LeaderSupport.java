@@ -49,6 +49,14 @@ public interface LeaderSupport {
     }
 
     /**
+     * Whether this replica's lease would rest on promises. If not, a leader that is a quorum by
+     * itself gives itself none: members that come later would have to make it too, and never do.
+     */
+    default boolean needsPromises() {
+        return asksForPromises();
+    }
+
+    /**
      * For how long a promise has to last at least to be of use to a lease, in nanoseconds; a leader
      * that is a quorum by itself gives itself no shorter one.
      */

@@ -15,6 +15,7 @@ import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.bootstrap.RangeSeed;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.JoinServer;
@@ -271,7 +272,11 @@ final class BootstrapLayout {
     }
 
     static NodeBoot boot(
-            ClusterConfig config, NodeBoot.Origin origin, SimNode node, ReplicaObserver observer) {
+            ClusterConfig config,
+            BootstrapPlan plan,
+            NodeBoot.Origin origin,
+            SimNode node,
+            ReplicaObserver observer) {
         NodeConfig place = node.config();
         return new NodeBoot(
                 origin,
@@ -280,7 +285,10 @@ final class BootstrapLayout {
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),
-                        ReplicaSettings.of(config.storage().kv(), KvCostModel.defaults()),
+                        ReplicaSettings.of(
+                                config.storage().kv(),
+                                KvCostModel.defaults(),
+                                SpanConfigs.of(plan)),
                         observer,
                         config.storage().loading()));
     }

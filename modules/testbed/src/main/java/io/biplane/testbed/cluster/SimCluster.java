@@ -488,7 +488,7 @@ public final class SimCluster {
         return node.host()
                 .boot(
                         services -> SystemClusterSupervisor.create(
-                                BootstrapLayout.boot(config, origin(node), node, invariants),
+                                BootstrapLayout.boot(config, plan, origin(node), node, invariants),
                                 services),
                         AKKA);
     }

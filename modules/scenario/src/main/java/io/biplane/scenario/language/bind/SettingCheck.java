@@ -11,6 +11,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
@@ -231,7 +232,10 @@ final class SettingCheck {
                 .flatMap(verb -> verb.sides().get(0).stream())
                 .anyMatch(target ->
                         scenario.clusters().size() == 1 || target.mayBeIn(cluster.name()));
+        boolean mayGrow = scenario.timeline().stream()
+                .anyMatch(step -> step.verb() instanceof ProcessVerb.AddNode);
         if (isOneLost
+                && !mayGrow
                 && cluster.founders().size() == 2
                 && cluster.storage().replicationFactor() > 1) {
             context.note(

@@ -61,7 +61,7 @@ public final class TimingKeys {
             "replicate_queue_interval",
             Quantities.DURATION,
             "1m",
-            "A store looks so often for replicas on nodes that are dead or leave the cluster.");
+            "A store looks so often for replicas on nodes that are dead or leave the cluster, and for ranges with too few.");
     public static final SchemaKey<Long> RAFT_LOG_TRUNCATION = defaulted(
             "raft_log_truncation_threshold",
             Sizes.SIZE,
