@@ -25,4 +25,5 @@ horizon: 8s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
+  sometimes: [clock_jumped_back]
   overall: { kv.errors: 0, kv.max: < 500ms, clock_stopped: 0 }

@@ -48,6 +48,22 @@ public sealed interface KvChange extends StateChange {
         }
     }
 
+    /**
+     * A read met a value above its time that may have been written before it began. It is made
+     * again, or its transaction is. Source: CockroachDB {@code ReadWithinUncertaintyIntervalError}.
+     */
+    record ReadUncertain(RangeId range) implements KvChange {
+        @Override
+        public String kind() {
+            return "kv.uncertain";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("range", range);
+        }
+    }
+
     /** A client leaves a replica out that does not answer, until it gives a sign of life. */
     record BreakerTripped(RangeId range, NodeId node) implements KvChange {
         @Override

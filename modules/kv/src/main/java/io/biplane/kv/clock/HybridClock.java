@@ -25,6 +25,9 @@ public final class HybridClock {
         /** No reading given is above; {@link Long#MAX_VALUE} while no bound is persisted. */
         private long boundNanos = Long.MAX_VALUE;
 
+        /** What the wall clock showed at the last reading. */
+        private long shownNanos;
+
         long keep(long wallNanos) {
             return Math.max(readNanos, Math.min(wallNanos, boundNanos - 1));
         }
@@ -39,6 +42,9 @@ public final class HybridClock {
 
             @Override
             public void beyondBound(long wallNanos) {}
+
+            @Override
+            public void jumpedBack(long byNanos) {}
         };
 
         /** A timestamp of somebody else was refused: one of the two clocks is off. */
@@ -46,6 +52,12 @@ public final class HybridClock {
 
         /** The wall clock has passed the bound; readings stand still below it. */
         void beyondBound(long wallNanos);
+
+        /**
+         * The wall clock shows less than at the last reading, by more than a tenth of the max
+         * offset. Source: CockroachDB {@code hlc.Clock.checkPhysicalClock}.
+         */
+        void jumpedBack(long byNanos);
     }
 
     /**
@@ -87,6 +99,11 @@ public final class HybridClock {
 
     private long boundedWallNanos() {
         long wall = wallNanos.getAsLong();
+        long backNanos = limits.shownNanos - wall;
+        limits.shownNanos = wall;
+        if (backNanos > maxOffsetNanos / 10) {
+            alarms.jumpedBack(backNanos);
+        }
         if (wall >= limits.boundNanos) {
             alarms.beyondBound(wall);
         }

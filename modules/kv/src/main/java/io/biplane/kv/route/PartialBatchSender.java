@@ -259,6 +259,9 @@ final class PartialBatchSender {
             // If it is that node's clock that is off, its lease will be somebody else's.
             cache.learnLeaseholder(partial.range(), Optional.empty());
         }
+        if (reply instanceof BatchReply.Uncertain) {
+            outputs.add(new RouterOutput.Emit(new KvChange.ReadUncertain(partial.range().id())));
+        }
         end(partial);
         return Optional.of(new Answered(partial, surely(partial, reply)));
     }

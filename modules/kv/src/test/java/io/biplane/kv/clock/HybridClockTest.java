@@ -22,6 +22,7 @@ class HybridClockTest {
     private static final long LIMIT = 500 * MILLIS;
 
     private long wallNanos = 1_000_000 * MILLIS;
+    private final List<Long> jumps = new ArrayList<>();
     private final HybridClock clock = new HybridClock(() -> wallNanos, LIMIT);
     private final List<StateChange> trace = new ArrayList<>();
     private final ClockDoor door = new ClockDoor(clock, trace::add, "gossip");
@@ -95,6 +96,20 @@ class HybridClockTest {
         assertThat(beyond).as("which would end this node for another's clock").isEmpty();
     }
 
+    @Test
+    void when_theWallClockGoesBackByOverATenthOfTheOffset_then_theOwnerHearsOnce() {
+        alarmsOfTheBound();
+        clock.now();
+        wallNanos -= 50 * MILLIS;
+        clock.now();
+        wallNanos -= 51 * MILLIS;
+        clock.watch();
+        assertThat(jumps).isEmpty();
+        clock.peek();
+        clock.now();
+        assertThat(jumps).containsExactly(51 * MILLIS);
+    }
+
     private List<Long> alarmsOfTheBound() {
         List<Long> beyond = new ArrayList<>();
         clock.alarms(new HybridClock.Alarms() {
@@ -104,6 +119,11 @@ class HybridClockTest {
             @Override
             public void beyondBound(long nanos) {
                 beyond.add(nanos);
+            }
+
+            @Override
+            public void jumpedBack(long byNanos) {
+                jumps.add(byNanos);
             }
         });
         return beyond;

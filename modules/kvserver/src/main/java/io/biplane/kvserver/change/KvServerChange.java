@@ -306,6 +306,19 @@ public sealed interface KvServerChange extends StateChange {
         }
     }
 
+    /** A node's wall clock showed less than at its last reading; its hybrid clock stands. */
+    record ClockJumpedBack(long byNanos) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "clock.jumped_back";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("by", ClockText.duration(byNanos));
+        }
+    }
+
     /** A node's clock is too far from its peers', and the setting lets it go on. */
     record ClockUnreliable(String reason) implements KvServerChange {
         @Override

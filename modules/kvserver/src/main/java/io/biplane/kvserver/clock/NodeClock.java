@@ -200,6 +200,11 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
                     self.tell(new BeyondBound(wallNanos));
                 }
             }
+
+            @Override
+            public void jumpedBack(long byNanos) {
+                setup.services().emit(new KvServerChange.ClockJumpedBack(byNanos));
+            }
         };
     }
 

@@ -10,12 +10,12 @@ import java.util.List;
 public final class ChangeKinds {
     /** In ascending order. */
     public static final List<String> ALL = List.of("""
-            breaker.tripped client.reconnected clock.ended_process clock.refused
-            clock.unreliable clock.waiting cluster.refused connection.refused
+            breaker.tripped client.reconnected clock.ended_process clock.jumped_back
+            clock.refused clock.unreliable clock.waiting cluster.refused connection.refused
             descriptor_lease.awaited descriptor_lease.ended disk.ended_process
             drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun
-            kv.cache_miss kv.proxy kv.redirect lb.backend lease.acquired lease.expired
-            lease.transferred liveness.epoch_bumped liveness.heartbeat_failed
+            kv.cache_miss kv.proxy kv.redirect kv.uncertain lb.backend lease.acquired
+            lease.expired lease.transferred liveness.epoch_bumped liveness.heartbeat_failed
             liveness.support_kept node.booted
             node.disk_refused node.joined node.moved node.state plan.cold raft.leader
             raft.stepdown range.garbage_collected range.replicas range.snapshot
