@@ -347,7 +347,8 @@ class VerdictsTest {
                     "load.kv.until=400ms",
                     "load.more={ workload: bank, clients: 1, rate: 5/s }"
                 })
-        void asks_who_has_stopped(Load load, Chaos chaos, SimClock clock) {
+        void asks_who_has_stopped(Cluster cluster, Chaos chaos, SimClock clock) {
+            Load load = cluster.load("kv");
             clock.run("600ms");
             chaos.inject("pause: all_nodes, for: 100ms");
             clock.run("200ms");

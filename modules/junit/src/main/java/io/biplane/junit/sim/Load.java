@@ -3,7 +3,7 @@ package io.biplane.junit.sim;
 import java.time.Duration;
 
 /**
- * What clients of a load got, the scenario's first unless {@link Cluster#load} names another, of
+ * What clients of a load got, the scenario's only one or one that {@link Cluster#load} names, of
  * all operations that were due in a stretch of time. One that still waits counts in all times with
  * what it has taken so far; one that is refused is an error, and counts in no time but
  * {@link #unavailable}. Of a closed load, whose clients have nothing due while they wait, what was

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /**
  * A load of the thread's run.
  *
- * @param name empty: the scenario's first
+ * @param name empty: the scenario's only one
  * @param fromNanos what was due earlier is left out
  * @param place where the test has said so, as words: each such stretch has to have operations
  */
@@ -36,6 +36,11 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         RunningTest test = RunningTest.here();
         test.trace().looksAtClients();
         List<Samples> all = test.run().loads().samples();
+        if (name.isEmpty() && all.size() > 1) {
+            throw RunningTest.mistake(new TestMistake("the scenario has the loads " + names(all)
+                    + ", and a parameter of the type Load does not say which: take a Cluster, and"
+                    + " name one by cluster.load(\"" + all.get(0).load() + "\")"));
+        }
         return all.stream()
                 .filter(load -> name.isEmpty() || load.load().equals(name.get()))
                 .findFirst()
@@ -43,9 +48,11 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
                         all.isEmpty()
                                 ? "the scenario has no load"
                                 : "there is no load '" + name.orElse("") + "'; the scenario has "
-                                        + all.stream()
-                                                .map(Samples::load)
-                                                .collect(Collectors.joining(", ")))));
+                                        + names(all))));
+    }
+
+    private static String names(List<Samples> loads) {
+        return loads.stream().map(Samples::load).collect(Collectors.joining(", "));
     }
 
     /** An outage that goes on has ended no operation yet. */
