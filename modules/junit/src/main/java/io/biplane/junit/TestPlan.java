@@ -103,8 +103,13 @@ record TestPlan(
                     name, "@BiplaneTest(seeds = " + seeds + "): at least one seed has to run");
         }
         seed.ifPresent(one -> refuseBeside(name, method, one));
-        OptionalLong only = Setting.number(context, "biplane.seed", 0, Long.MAX_VALUE);
-        String part = context.getConfigurationParameter("biplane.only").orElse("");
+        boolean isOverruled = Setting.givesWay(context, "biplane.seed", "biplane.seeds");
+        OptionalLong only = isOverruled
+                ? OptionalLong.empty()
+                : Setting.number(context, "biplane.seed", 0, Long.MAX_VALUE);
+        String part = isOverruled && Setting.givesWay(context, "biplane.only", "biplane.seeds")
+                ? ""
+                : context.getConfigurationParameter("biplane.only").orElse("");
         return new TestPlan(
                 name,
                 scenario(elements, name),

@@ -3,11 +3,19 @@ package io.biplane.junit.seeds;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Properties;
 
 /** Values of the configuration. */
 public final class Setting {
+    /** Where JUnit looks last for a value. */
+    private static final String FILE = "junit-platform.properties";
+
     private Setting() {}
 
     /**
@@ -27,6 +35,39 @@ public final class Setting {
         return context.getConfigurationParameter(key)
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * Whether a value is the file's alone, and another one is given by the command line or the
+     * launcher. Of two that exclude each other the second counts then.
+     */
+    public static boolean givesWay(ExtensionContext context, String key, String other) {
+        return isOfFile(context, key)
+                && text(context, other).isPresent()
+                && !isOfFile(context, other);
+    }
+
+    /** JUnit does not say where a value is from; what a launcher repeats passes for the file's. */
+    private static boolean isOfFile(ExtensionContext context, String key) {
+        return System.getProperty(key) == null
+                && context.getConfigurationParameter(key)
+                        .filter(value -> value.equals(file().getProperty(key)))
+                        .isPresent();
+    }
+
+    /** The one that JUnit reads: the first that the thread's class loader has. */
+    private static Properties file() {
+        ClassLoader loader = Objects.requireNonNullElseGet(
+                Thread.currentThread().getContextClassLoader(), ClassLoader::getSystemClassLoader);
+        Properties properties = new Properties();
+        try (InputStream in = loader.getResourceAsStream(FILE)) {
+            if (in != null) {
+                properties.load(in);
+            }
+            return properties;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot read " + FILE, unreadable);
+        }
     }
 
     /** Of digits alone, if a {@code long} holds it. */
