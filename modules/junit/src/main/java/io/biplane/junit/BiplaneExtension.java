@@ -20,7 +20,9 @@ import org.opentest4j.AssertionFailedError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -52,10 +54,12 @@ public final class BiplaneExtension
         Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
         if (plan.only().isPresent()) {
             warnOfKept(plan, context);
-            return Stream.of(SeedInvocation.wanted(
+            SeedInvocation wanted = SeedInvocation.wanted(
                     plan,
                     plan.only().get(),
-                    Optional.of(search).filter(own -> plan.range().isPinned())));
+                    Optional.of(search).filter(own -> plan.range().isPinned()));
+            return Stream.of(Stream.of(wanted), later(search::skippedVariants))
+                    .flatMap(contexts -> contexts);
         }
         // The search comes first, so that a seed has the same number when it is found and when it
         // is kept (docs/decisions/0318). What it finds is known when it is over, and asked for
@@ -63,14 +67,15 @@ public final class BiplaneExtension
         return Stream.of(
                         Stream.of(new SearchInvocation(search)),
                         search.kept().stream().map(seed -> SeedInvocation.kept(search, seed)),
-                        StreamSupport.stream(
-                                () -> search.found().stream()
-                                        .map(found -> SeedInvocation.found(search, found))
-                                        .spliterator(),
-                                0,
-                                false))
+                        later(search::found).map(found -> SeedInvocation.found(search, found)),
+                        later(search::skippedVariants))
                 .<TestTemplateInvocationContext>flatMap(contexts -> contexts)
                 .onClose(search::refuseUntold);
+    }
+
+    /** Asked for when the invocations before it are over. */
+    private static <T> Stream<T> later(Supplier<List<T>> known) {
+        return StreamSupport.stream(() -> known.get().spliterator(), Spliterator.ORDERED, false);
     }
 
     /** A {@link Seed} that was left behind would silence them for good. */

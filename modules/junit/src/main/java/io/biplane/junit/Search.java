@@ -3,6 +3,7 @@ package io.biplane.junit;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Found;
 import io.biplane.junit.seeds.OrphanedSeeds;
+import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.sim.Claims;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -39,6 +40,9 @@ final class Search {
     private final TreeMap<Long, Found> failed = new TreeMap<>();
     /** The {@link Found#group groups} of those. */
     private final Set<String> groups = new TreeSet<>();
+
+    /** Those that each seed skips; known when all seeds have run, and none has failed. */
+    private final List<SkippedVariant> skippedVariants = new ArrayList<>();
 
     private long startedAt;
     private boolean isTold;
@@ -85,6 +89,10 @@ final class Search {
         return kinds.values().stream()
                 .sorted(Comparator.comparing(one -> !one.isKept()))
                 .toList();
+    }
+
+    List<SkippedVariant> skippedVariants() {
+        return List.copyOf(skippedVariants);
     }
 
     /** A seed has had an invocation of its own. */
@@ -143,6 +151,7 @@ final class Search {
 
     /** @param results of all seeds of the test, none of them broken */
     void refuseWhatShowsNothing(List<TrialResult> results) {
+        skippedVariants.addAll(claims.skippedBy(results.size()));
         plan.knownBug().ifPresent(bug -> {
             throw failure("none of " + results.size() + " seeds shows what is expected to fail: "
                     + bug.value()

@@ -1,8 +1,10 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.logs.QuietLogs;
+import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.Shrinker.Removable;
@@ -198,6 +200,8 @@ final class Trial {
                 claimBounds(result);
                 claimSteps(scenario, result, leader.trace);
                 counted.add(result);
+            } else if (leader.thrown.get() instanceof TestAbortedException assumption) {
+                noteSkipped(scenario, assumption);
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
             if (result.verdict() == RunVerdict.FAILED) {
@@ -234,6 +238,11 @@ final class Trial {
         return result.judgedBy(result.findings().checks().stream()
                 .filter(check -> safety.contains(check.name()) || check.isMistake())
                 .toList());
+    }
+
+    private void noteSkipped(Scenario scenario, TestAbortedException assumption) {
+        String why = Place.of(plan.test().type(), assumption) + ": " + assumption.getMessage();
+        claims.add(new SkippedVariant(scenario.variant().label(), scenario.seed(), why, 1));
     }
 
     /** A bound that no seed decides has not been tried. */

@@ -1,8 +1,11 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Injected;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 
@@ -44,5 +47,51 @@ class UntriedTest {
                 .contains("TestMistake at UntriedTest.java:", "kv, more", "cluster.load(\"kv\")");
         assertThat(launch(TwoLoads.class, "named").lines())
                 .containsExactly("successful seeds 1 to 1");
+    }
+
+    @Compare(
+            key = "clusters.*.nodes",
+            values = {"1", "2"})
+    static class Variants {
+        @BiplaneTest(seeds = 2)
+        void always(Cluster cluster, SimClock clock) {
+            assumeTrue(cluster.nodes().size() == 2, "it takes two");
+            clock.run("200ms");
+        }
+
+        @BiplaneTest
+        @Seed(3)
+        void pinned(Cluster cluster, SimClock clock) {
+            always(cluster, clock);
+        }
+
+        /** Seed 1 skips both, and seed 2 none. */
+        @BiplaneTest(seeds = 2)
+        void once(SimClock clock, SimRandom random) {
+            assumeTrue(random.nextLong() != new SimRandom(1, Injected.RANDOM_STREAM).nextLong());
+            clock.run("200ms");
+        }
+    }
+
+    @Test
+    void when_each_seed_skips_a_variant_then_it_has_a_skipped_line() {
+        Launched launched = launch(Variants.class, "always");
+
+        assertThat(launched.lines())
+                .containsExactly("successful seeds 1 to 2", "aborted variant nodes=1");
+        assertThat(launched.messages())
+                .singleElement()
+                .asString()
+                .contains("each seed skips nodes=1", "at UntriedTest.java:", "it takes two");
+        assertThat(launch(Variants.class, "pinned").lines())
+                .containsExactly("successful seed 3", "aborted variant nodes=1");
+    }
+
+    @Test
+    void when_one_seed_runs_a_variant_then_it_is_not_missed() {
+        Launched launched = launch(Variants.class, "once");
+
+        assertThat(launched.entries()).contains("biplane.seeds=2 of 2, 1 skipped");
+        assertThat(launched.lines()).containsExactly("successful seeds 1 to 2");
     }
 }

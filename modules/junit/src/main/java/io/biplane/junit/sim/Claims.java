@@ -1,5 +1,7 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.seeds.SkippedVariant;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -8,6 +10,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Claims {
     /** Whether it was true once, by claim. */
     private final Map<String, Boolean> seen = new ConcurrentSkipListMap<>();
+
+    /** Variants that seeds have skipped, by label. */
+    private final Map<String, SkippedVariant> skipped = new ConcurrentSkipListMap<>();
 
     /** What {@link io.biplane.junit.sim.Expect#sometimes} does. */
     public static void sometimes(boolean condition, String claim) {
@@ -33,6 +38,18 @@ public final class Claims {
         return seen.entrySet().stream()
                 .filter(claim -> !claim.getValue())
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Notes that a seed has skipped a variant. */
+    public void add(SkippedVariant variant) {
+        skipped.merge(variant.label(), variant, SkippedVariant::and);
+    }
+
+    /** The variants that so many seeds have skipped, in the order of their labels. */
+    public List<SkippedVariant> skippedBy(int seedCount) {
+        return skipped.values().stream()
+                .filter(variant -> variant.times() == seedCount)
                 .toList();
     }
 }
