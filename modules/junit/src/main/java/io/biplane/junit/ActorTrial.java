@@ -4,6 +4,7 @@ import io.biplane.base.random.Decision;
 import io.biplane.base.random.Decisions;
 import io.biplane.junit.actors.MessageLog;
 import io.biplane.junit.actors.MildestDraws;
+import io.biplane.junit.actors.SetEvents;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
@@ -111,6 +112,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
             log.ifPresent(simulation.trace()::onEvent);
             List<Throwable> thrown = new ArrayList<>();
             Claims own = new Claims();
+            SetEvents events = SetEvents.of(simulation, test.type());
             try {
                 RunningTest.lead(simulation, own, body::run).ifPresent(thrown::add);
             } catch (RuntimeException crash) {
@@ -125,6 +127,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
                     .forEach(host -> host.stalledPaths()
                             .forEach((path, wasMet) ->
                                     own.add("there was an actor " + path + " to stall", wasMet)));
+            events.claim(own);
             TrialResult result = thrown.isEmpty()
                     ? TrialResult.held(seed)
                     : TrialResult.thrown(test, seed, Optional.empty(), thrown.get(0));

@@ -5,12 +5,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+import io.biplane.kernel.sim.HostSpec;
+import io.biplane.kernel.sim.Simulation;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 
@@ -93,5 +99,62 @@ class UntriedTest {
 
         assertThat(launched.entries()).contains("biplane.seeds=2 of 2, 1 skipped");
         assertThat(launched.lines()).containsExactly("successful seeds 1 to 2");
+    }
+
+    static class Events {
+        private static final long SECOND = 1_000_000_000L;
+
+        private static void cutAt(long atNanos, Simulation simulation) {
+            simulation.at(atNanos, () -> simulation.network().isolate("bank"));
+        }
+
+        private static void tick(Simulation simulation) {
+            simulation.after(SECOND, () -> tick(simulation));
+        }
+
+        @BeforeEach
+        void there_is_a_bank(Simulation simulation) {
+            simulation.addHost("bank", HostSpec.defaults());
+        }
+
+        @BiplaneTest(seeds = 2)
+        void too_late(Simulation simulation, SimClock clock) {
+            cutAt(SECOND, simulation);
+            cutAt(20 * SECOND, simulation);
+            clock.run("10s");
+        }
+
+        @BiplaneTest(seeds = 2)
+        void too_late_behind_another(Simulation simulation, SimClock clock) {
+            simulation.at(SECOND, () -> cutAt(20 * SECOND, simulation));
+            clock.run("10s");
+        }
+
+        @BiplaneTest(seeds = 2)
+        void meant(Simulation simulation, SimClock clock) {
+            tick(simulation);
+            cutAt(simulation.seed() * 7 * SECOND, simulation);
+            Simulation.ControlEvent alarm =
+                    simulation.after(60 * SECOND, () -> Expect.never("late"));
+            clock.run("10s");
+            alarm.cancel();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"too_late", "too_late_behind_another"})
+    void when_an_event_is_due_behind_the_end_with_each_seed_then_the_test_is_vacuous(String test) {
+        assertThat(launch(Events.class, test).messages())
+                .singleElement()
+                .asString()
+                .matches("vacuous: with none of 2 seeds the event that is set at"
+                        + " UntriedTest.java:\\d+, called at UntriedTest.java:\\d+ came before the"
+                        + " test's end \\(let more time pass, or cancel it\\)");
+    }
+
+    @Test
+    void when_an_event_repeats_or_is_cancelled_or_comes_with_one_seed_then_it_is_not_missed() {
+        assertThat(launch(Events.class, "meant").lines())
+                .containsExactly("successful seeds 1 to 2");
     }
 }

@@ -3,7 +3,8 @@
  * draw of the run as mild as the failure allows.
  *
  * <p>Entry types: {@link io.biplane.junit.actors.MessageLog},
- * {@link io.biplane.junit.actors.MildestDraws}.
+ * {@link io.biplane.junit.actors.MildestDraws}; {@link io.biplane.junit.actors.SetEvents} for
+ * events of such a test that never come.
  *
  * <p>Left out: tests with clusters, whose reports show more.
  *

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +55,7 @@ public final class Simulation implements AutoCloseable {
     private final Map<String, Host> systems = new TreeMap<>();
 
     private final List<Runnable> afterEvent = new ArrayList<>();
+    private final List<Consumer<ControlEvent>> controlListeners = new ArrayList<>();
     private final Buggify buggify;
     private final List<BuggifyFiring> firings = new ArrayList<>();
 
@@ -178,6 +180,7 @@ public final class Simulation implements AutoCloseable {
     public ControlEvent at(long atNanos, Runnable body) {
         ControlEvent event = new ControlEvent(loop, body);
         loop.at(atNanos, event);
+        controlListeners.forEach(listener -> listener.accept(event));
         return event;
     }
 
@@ -185,6 +188,11 @@ public final class Simulation implements AutoCloseable {
     public ControlEvent after(long delayNanos, Runnable body) {
         // What is due beyond the end of time is not due at once.
         return at(loop.nowNanos() + Math.min(delayNanos, Long.MAX_VALUE - loop.nowNanos()), body);
+    }
+
+    /** Tells {@code listener} of each event that {@link #at} or {@link #after} has just queued. */
+    public void onControlEvent(Consumer<ControlEvent> listener) {
+        controlListeners.add(listener);
     }
 
     /**
