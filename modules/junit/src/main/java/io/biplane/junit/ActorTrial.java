@@ -48,7 +48,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
         }
         Path all = folder.get().resolve("messages.txt");
         Ended whole = logged(Decisions.recording(stream -> true), all, "What happened");
-        if (!whole.result().isBroken()) {
+        if (!whole.result().isBroken() || whole.result().isOfTestMistake()) {
             return whole.result();
         }
         List<Decision> mildest = MildestDraws.of(

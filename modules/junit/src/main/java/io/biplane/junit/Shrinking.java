@@ -81,15 +81,18 @@ final class Shrinking {
 
     /**
      * The smallest part of the run that was found to fail in the same way; the whole when nothing
-     * can go, or what failed is that something did not happen: less of everything makes it no
-     * clearer.
+     * can go, the test itself has a mistake, or what failed is that something did not happen: less
+     * of everything makes it no clearer.
      */
     Part smallest(Limit limit) {
         boolean isAbsence = whole.result()
                 .broken()
                 .filter(kind -> kind == FailureClass.Kind.ABSENCE)
                 .isPresent();
-        if (limit.runs() <= 0 || isAbsence || whole.course().equals(Course.NONE)) {
+        if (limit.runs() <= 0
+                || isAbsence
+                || whole.result().isOfTestMistake()
+                || whole.course().equals(Course.NONE)) {
             return Part.WHOLE;
         }
         long seed = whole.result().seed();

@@ -2,7 +2,6 @@ package io.biplane.junit;
 
 import io.biplane.junit.bytecode.WrittenElements;
 import io.biplane.junit.instance.TestElements;
-import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.seeds.Corpus;
 import io.biplane.junit.seeds.Folders;
@@ -299,8 +298,7 @@ record TestPlan(
 
     /** Whether the seed of a failure is worth running from now on. */
     boolean keeps(TrialResult failed) {
-        return !isKnownBug(failed)
-                && failed.origin().filter(TestMistake.class::isInstance).isEmpty();
+        return !isKnownBug(failed) && !failed.isOfTestMistake();
     }
 
     /** Seeds that failed once. */

@@ -201,6 +201,11 @@ record TrialResult(
         return cause.map(thrown -> RunCrashed.origin(thrown));
     }
 
+    /** Whether it failed by a {@link TestMistake}, which says nothing of what is simulated. */
+    boolean isOfTestMistake() {
+        return origin().filter(TestMistake.class::isInstance).isPresent();
+    }
+
     private Stream<Throwable> allThrown() {
         return Stream.concat(cause.stream(), besides.stream()).map(RunCrashed::origin);
     }

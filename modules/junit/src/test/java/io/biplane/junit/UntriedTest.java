@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
@@ -156,5 +157,27 @@ class UntriedTest {
     void when_an_event_repeats_or_is_cancelled_or_comes_with_one_seed_then_it_is_not_missed() {
         assertThat(launch(Events.class, "meant").lines())
                 .containsExactly("successful seeds 1 to 2");
+    }
+
+    static class Timeless {
+        @BiplaneTest(seeds = 1)
+        void with_a_cluster(Chaos chaos) {
+            chaos.kill("n1");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void with_actors(Simulation simulation) {
+            simulation.addHost("bank", HostSpec.defaults());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"with_a_cluster", "with_actors"})
+    void when_the_test_itself_has_a_mistake_then_its_run_is_not_made_smaller(String test) {
+        assertThat(launch(Timeless.class, test).messages())
+                .singleElement()
+                .asString()
+                .contains("the test lets no time pass")
+                .doesNotContain(" tried)", "biplane.only", "as mild as");
     }
 }
