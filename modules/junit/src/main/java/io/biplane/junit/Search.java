@@ -2,6 +2,7 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Found;
+import io.biplane.junit.seeds.OmittedSteps;
 import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.sim.Claims;
@@ -146,7 +147,19 @@ final class Search {
         }
         if (results.stream().noneMatch(TrialResult::isBroken)) {
             refuseWhatShowsNothing(results);
+            missOmittedSteps(context);
         }
+    }
+
+    private void missOmittedSteps(ExtensionContext context) {
+        OmittedSteps omitted =
+                OmittedSteps.of(plan.file(), plan.scenario().swarmed(), plan.seeds());
+        if (!omitted.steps().isEmpty()) {
+            context.publishReportEntry("biplane.omitted", String.join(", ", omitted.steps()));
+        }
+        omitted.complaint().ifPresent(why -> {
+            throw failure("vacuous: " + why);
+        });
     }
 
     /** @param results of all seeds of the test, none of them broken */

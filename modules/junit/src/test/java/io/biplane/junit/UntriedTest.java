@@ -14,6 +14,7 @@ import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,5 +180,52 @@ class UntriedTest {
                 .asString()
                 .contains("the test lets no time pass")
                 .doesNotContain(" tried)", "biplane.only", "as mild as");
+    }
+
+    @Swarm
+    @Scenario("seldom-drawn.yaml")
+    static class Swarming {
+        @BiplaneTest
+        void seldom() {}
+
+        /** The seed of the mark omits step 'a', and so do all others. */
+        @BiplaneTest
+        @Scenario(
+                set = {
+                    "timeline=[{ id: a, every: 100ms, between: [0s, 150ms], pause: n1, for: 10ms },"
+                            + " { id: b, every: 100ms, between: [0s, 150ms], slow_cpu: { node: n1, factor: 2 }, for: 10ms },"
+                            + " { at: 200ms, mark: here }, { at: 300ms, pause: n1, for: 10ms }]",
+                    "from={ mark: here, seed: 4 }"
+                })
+        void shared() {}
+    }
+
+    @Test
+    @Tag("slow")
+    void when_ten_seeds_omit_a_step_then_the_test_is_vacuous_until_it_has_enough() {
+        assertThat(launch(Swarming.class, "seldom").messages())
+                .containsExactly("vacuous: each of 10 seeds of the swarm omits step d; give the"
+                        + " test 13 seeds at least");
+
+        Launched enough = launch(Swarming.class, "seldom", "biplane.seeds", "13");
+        assertThat(enough.lines()).containsExactly("successful seeds 1 to 13");
+        assertThat(enough.entries()).containsExactly("biplane.seeds=13 of 13");
+    }
+
+    @Test
+    void when_a_few_seeds_omit_a_step_then_that_is_told_and_no_failure() {
+        Launched launched = launch(Swarming.class, "seldom", "biplane.seeds", "3");
+
+        assertThat(launched.lines()).containsExactly("successful seeds 1 to 3");
+        assertThat(launched.entries()).contains("biplane.omitted=step slow_cpu-1, step d");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_more_seeds_would_omit_a_step_too_then_that_is_told_and_no_failure() {
+        Launched launched = launch(Swarming.class, "shared");
+
+        assertThat(launched.lines()).containsExactly("successful seeds 1 to 10");
+        assertThat(launched.entries()).contains("biplane.omitted=step a");
     }
 }
