@@ -179,9 +179,9 @@ final class Search {
                     + String.join(", and with none ", never));
         }
         if (results.stream().allMatch(one -> one.verdict() == SwarmRun.Verdict.VACUOUS)) {
-            throw failure(
-                    "vacuous: with no seed an operation was acknowledged and a fault of the"
-                            + " scenario took effect; it needs a load, also where the test sends statements");
+            throw failure("vacuous: with no seed an operation was acknowledged and a fault of the"
+                    + " scenario took effect; a scenario without a load needs a statement of the test"
+                    + " that is answered, in each variant");
         }
         results.stream()
                 .filter(one -> one.verdict() == SwarmRun.Verdict.RAN_OUT)

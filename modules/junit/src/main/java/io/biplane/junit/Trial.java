@@ -177,6 +177,7 @@ final class Trial {
         long seed = header.first().seed();
         List<VariantResult> results = new ArrayList<>();
         List<VariantResult> counted = new ArrayList<>();
+        List<Variant> answered = new ArrayList<>();
         Leader leader = leaders.get();
         List<Leader> broken = new ArrayList<>();
         while (variants.hasNext()) {
@@ -188,12 +189,7 @@ final class Trial {
             } catch (RunCrashed crash) {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
-                TrialResult crashed = TrialResult.crashed(seed, header, told);
-                return Run.of(
-                        leader.thrown
-                                .map(thrown -> crashed.after(plan.test(), thrown))
-                                .orElse(crashed),
-                        leader);
+                return crashed(TrialResult.crashed(seed, header, told), leader);
             }
             claims.addAll(leader.claims, leader.thrown.isEmpty());
             if (leader.thrown.isEmpty()) {
@@ -202,6 +198,9 @@ final class Trial {
                 counted.add(result);
             } else if (leader.thrown.get() instanceof TestAbortedException assumption) {
                 noteSkipped(scenario, assumption);
+            }
+            if (leader.trace.standsForLoad()) {
+                answered.add(scenario.variant());
             }
             results.add(leader.thrown.isEmpty() ? result : cutShort(result, scenario));
             if (result.verdict() == RunVerdict.FAILED) {
@@ -219,13 +218,21 @@ final class Trial {
         }
         RunResult all = RunResult.of(header, results);
         if (all.verdict() == RunVerdict.FAILED) {
-            return Run.of(TrialResult.of(all), broken.stream().findFirst().orElse(leader));
+            return Run.of(
+                    TrialResult.of(all, answered), broken.stream().findFirst().orElse(leader));
         }
         return Run.of(
                 counted.isEmpty()
                         ? TrialResult.thrown(
                                 plan.test(), seed, Optional.of(all), leader.thrown.get())
-                        : TrialResult.of(RunResult.of(header, counted)),
+                        : TrialResult.of(RunResult.of(header, counted), answered),
+                leader);
+    }
+
+    /** With what the test had thrown before. */
+    private Run crashed(TrialResult crashed, Leader leader) {
+        return Run.of(
+                leader.thrown.map(thrown -> crashed.after(plan.test(), thrown)).orElse(crashed),
                 leader);
     }
 

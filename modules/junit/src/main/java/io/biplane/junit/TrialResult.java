@@ -5,6 +5,7 @@ import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
+import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -54,9 +55,13 @@ record TrialResult(
     /** Further failures of a run that its message has. Our choice. */
     private static final int TOLD_MAX = 10;
 
-    /** Of a test that returned. */
-    static TrialResult of(RunResult result) {
-        SwarmRun run = SwarmRun.of(result.header().file(), result);
+    /**
+     * Of a test that returned.
+     *
+     * @param answered variants in which its statements stand for a load
+     */
+    static TrialResult of(RunResult result, List<Variant> answered) {
+        SwarmRun run = SwarmRun.of(result.header().file(), result, answered);
         return new TrialResult(
                 run.seed(),
                 run.verdict(),
@@ -134,7 +139,7 @@ record TrialResult(
             return new TrialResult(
                     seed, own.verdict, own.kind, detail, told, own.cause, own.besides);
         }
-        TrialResult worse = of(result);
+        TrialResult worse = of(result, List.of());
         String both = worse.detail + "\nthe test has failed too: " + own.kind + "\n" + detail;
         return new TrialResult(
                 seed,

@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.biplane.base.random.SimRandom;
@@ -10,6 +11,7 @@ import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
@@ -227,5 +230,74 @@ class UntriedTest {
 
         assertThat(launched.lines()).containsExactly("successful seeds 1 to 10");
         assertThat(launched.entries()).contains("biplane.omitted=step a");
+    }
+
+    @Scenario("no-load.yaml")
+    static class WithoutLoad {
+        @BiplaneTest(seeds = 1)
+        void sends(Sql sql, SimClock clock) {
+            sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
+            clock.run("500ms");
+            assertThat(sql.query("SELECT * FROM t")).isEmpty();
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "timeline=[]")
+        void is_refused(Sql sql) {
+            assertThat(sql.refusal("SELECT * FROM t")).isEqualTo("42P01");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void sends_nothing() {}
+
+        @BiplaneTest(seeds = 1)
+        void sends_in_vain(Sql sql, SimClock clock) {
+            clock.run("500ms");
+            assertThrows(AssertionError.class, () -> sql.execute("SELECT * FROM t"));
+        }
+
+        @BiplaneTest(seeds = 1)
+        void sends_too_early(Sql sql) {
+            sql.query("SELECT 1");
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Compare(
+                key = "clusters.*.nodes",
+                values = {"1", "2"})
+        void sends_in_one_variant(Cluster cluster, Sql sql, SimClock clock) {
+            if (cluster.nodes().size() == 1) {
+                sends(sql, clock);
+            }
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = "expect.always=[cluster_isolation]")
+        void is_undecided(Sql sql, SimClock clock) {
+            sends(sql, clock);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sends", "is_refused"})
+    void when_a_scenario_has_no_load_then_the_statements_of_the_test_count(String test) {
+        assertThat(launch(WithoutLoad.class, test).lines())
+                .containsExactly("successful seeds 1 to 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sends_nothing        | a scenario without a load needs a statement of the test
+            sends_in_vain        | a scenario without a load needs a statement of the test
+            sends_in_one_variant | a scenario without a load needs a statement of the test
+            sends_too_early      | a fault had begun when a statement of the test was answered
+            is_undecided         | a check is undecided, cluster_isolation
+            """)
+    void when_a_scenario_has_no_load_then_the_test_still_has_to_show_something(
+            String test, String why) {
+        assertThat(launch(WithoutLoad.class, test).messages())
+                .singleElement()
+                .asString()
+                .contains(why);
     }
 }

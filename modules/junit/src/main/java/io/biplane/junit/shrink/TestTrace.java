@@ -36,6 +36,7 @@ public final class TestTrace {
 
     private boolean isAboutClients;
     private boolean isCutShort;
+    private boolean standsForLoad;
 
     /**
      * Of one run.
@@ -175,6 +176,16 @@ public final class TestTrace {
 
     public boolean isAboutClients() {
         return isAboutClients;
+    }
+
+    /** A statement of the test got the answer that it was sent for, and there is no load. */
+    public void noteAnswerWithoutLoad() {
+        standsForLoad = true;
+    }
+
+    /** Whether the test's own statements stand for the load that its scenario lacks. */
+    public boolean standsForLoad() {
+        return standsForLoad;
     }
 
     /** Notes what explains an answer that the test was given, for the case that it fails. */

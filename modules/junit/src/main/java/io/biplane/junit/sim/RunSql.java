@@ -90,6 +90,7 @@ record RunSql(String virtualCluster) implements Sql {
             throw new AssertionError(
                     "'" + sql + "' is not refused, and may have been carried out: " + error);
         }
+        RunningTest.here().noteAnswer();
         return error.code();
     }
 
@@ -111,6 +112,7 @@ record RunSql(String virtualCluster) implements Sql {
                     ? RunningTest.mistake(new TestMistake(text))
                     : new AssertionError(text);
         });
+        RunningTest.here().noteAnswer();
         return result;
     }
 

@@ -256,6 +256,19 @@ public final class RunningTest {
                         firstNanos < load.arrivals().untilNanos()));
     }
 
+    /** A statement has succeeded, or is refused as the test expects. Without a load that counts. */
+    void noteAnswer() {
+        if (!run().scenario().loads().isEmpty()) {
+            return;
+        }
+        trace.noteAnswerWithoutLoad();
+        if (run().scenario().timeline().stream().anyMatch(TimelineStep::disturbs)) {
+            claims.add(
+                    "a fault had begun when a statement of the test was answered",
+                    faultsBeganAtNanos().findAny().isPresent());
+        }
+    }
+
     Claims claims() {
         return claims;
     }

@@ -222,7 +222,7 @@ public record Reach(
         return variant.findings().effective(variant.course().faults()).stream();
     }
 
-    private static long ok(List<OperationTotal> totals) {
+    static long ok(List<OperationTotal> totals) {
         return totals.stream().mapToLong(OperationTotal::ok).sum();
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.runner.api.CheckResult;
@@ -64,12 +65,25 @@ public record SwarmRun(
 
     /** Of a run that came to its end; its failure, if any, is not confirmed yet. */
     public static SwarmRun of(String file, RunResult result) {
+        return of(file, result, List.of());
+    }
+
+    /**
+     * The same of a run that a test has led.
+     *
+     * @param answered variants in which its statements stand for the operations of a load
+     */
+    public static SwarmRun of(String file, RunResult result, List<Variant> answered) {
         SeedRun run = SeedRun.of(result);
         Reach reach = Reach.of(result);
+        boolean isServed = !result.variants().isEmpty()
+                && result.variants().stream()
+                        .allMatch(one -> answered.contains(one.variant())
+                                || Reach.ok(one.traffic().operations()) > 0);
         return new SwarmRun(
                 file,
                 run.seed(),
-                verdict(run, reach, hasFaults(result.header())),
+                verdict(run, reach, isServed, hasFaults(result.header())),
                 Optional.of(run),
                 reach,
                 Confirmation.MISSING,
@@ -162,11 +176,11 @@ public record SwarmRun(
                 .anyMatch(TimelineStep::disturbs);
     }
 
-    private static Verdict verdict(SeedRun run, Reach reach, boolean hasFaults) {
+    private static Verdict verdict(SeedRun run, Reach reach, boolean isServed, boolean hasFaults) {
         if (run.ending() == SeedRun.Ending.FAILED) {
             return Verdict.BROKEN;
         }
-        if (reach.acknowledged() == 0 || hasFaults && reach.faults().isEmpty()) {
+        if (!isServed || hasFaults && reach.faults().isEmpty()) {
             return Verdict.VACUOUS;
         }
         return firstUndecided(run).isPresent() ? Verdict.RAN_OUT : Verdict.HELD;
