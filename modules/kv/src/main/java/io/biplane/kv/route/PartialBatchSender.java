@@ -260,7 +260,8 @@ final class PartialBatchSender {
             cache.learnLeaseholder(partial.range(), Optional.empty());
         }
         if (reply instanceof BatchReply.Uncertain) {
-            outputs.add(new RouterOutput.Emit(new KvChange.ReadUncertain(partial.range().id())));
+            outputs.add(new RouterOutput.Emit(
+                    new KvChange.ReadUncertain(partial.range().id())));
         }
         end(partial);
         return Optional.of(new Answered(partial, surely(partial, reply)));

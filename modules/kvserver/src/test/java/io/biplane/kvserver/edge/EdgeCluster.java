@@ -12,6 +12,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
@@ -69,6 +70,7 @@ final class EdgeCluster implements AutoCloseable {
     record Node(
             HybridClock clock,
             AddressBook nodes,
+            Transport transport,
             NodeView<LivenessView> liveness,
             NodeView<SupportView> support,
             StoreCapacities stores,
@@ -195,6 +197,7 @@ final class EdgeCluster implements AutoCloseable {
         return new Node(
                 clock,
                 book,
+                services.transport(),
                 liveness,
                 support,
                 stores,

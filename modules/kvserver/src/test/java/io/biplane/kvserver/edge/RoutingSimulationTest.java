@@ -2,6 +2,7 @@ package io.biplane.kvserver.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchReply;
@@ -10,6 +11,10 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.keys.TenantKeys;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
 
 class RoutingSimulationTest {
     private static final Key ROW = EdgeRanges.row(7);
@@ -59,6 +64,28 @@ class RoutingSimulationTest {
             long redirects = cluster.count("n5 kv.redirect");
             assertOk(cluster, run(cluster, new KvRequest.Get(ROW)));
             assertThat(cluster.count("n5 kv.redirect")).isEqualTo(redirects);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_replica_passes_a_request_on_unless_the_holder_has_left(boolean hasLeft) {
+        try (EdgeCluster cluster = new EdgeCluster(2, 5)) {
+            cluster.runSeconds(1);
+            cluster.ranges.lease(cluster.ranges.table(), 3);
+            assertOk(cluster, run(cluster, create()));
+            cluster.simulation.network().oneWay("n5", "n3");
+            cluster.node(5).transport().disconnect("n3");
+            for (int replica = 1; hasLeft && replica <= 2; replica++) {
+                cluster.node(replica).nodes().remove(List.of(new NodeId(3)));
+            }
+
+            long read = cluster.send(5, new KvRequest.Get(ROW));
+            cluster.runSeconds(10);
+
+            assertThat(cluster.count("n1 kv.proxy") + cluster.count("n2 kv.proxy"))
+                    .isEqualTo(hasLeft ? 0 : 1);
+            assertThat(cluster.isReplied(read)).isEqualTo(!hasLeft);
         }
     }
 

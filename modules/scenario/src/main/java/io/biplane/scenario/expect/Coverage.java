@@ -37,8 +37,12 @@ public record Coverage(
                 "a range was swept of what is older than timings.gc_ttl, if it had any"),
         HEARTBEAT_FAILED("liveness.heartbeat_failed", "a node could not renew its liveness"),
         EPOCH_BUMPED("liveness.epoch_bumped", "a node's liveness epoch was raised by another"),
-        CLOCK_JUMPED_BACK("clock.jumped_back", "a node saw its clock go back by more than a tenth of max_offset"),
-        READ_UNCERTAIN("kv.uncertain", "a read met a later value that may have been written before it began"),
+        CLOCK_JUMPED_BACK(
+                "clock.jumped_back",
+                "a node saw its clock go back by more than a tenth of max_offset"),
+        READ_UNCERTAIN(
+                "kv.uncertain",
+                "a read met a later value that may have been written before it began"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),
         CLOCK_STOPPED("clock.ended_process", "a node ended itself over its clock"),
         DISK_STOPPED("disk.ended_process", "a node ended itself over its disk"),
