@@ -39,6 +39,17 @@ public final class PreparedStatements {
             return new Prepared(sql, parsed, declared, newDescription);
         }
 
+        /** The types in which parameters are sent: as they are declared, or else inferred. */
+        public List<SqlType> sentTypes() {
+            List<SqlType> types = new ArrayList<>(description.parameterTypes());
+            for (int i = 0; i < Math.min(types.size(), declared.size()); i++) {
+                if (!declared.get(i).equals(SqlType.UNKNOWN)) {
+                    types.set(i, declared.get(i).base());
+                }
+            }
+            return types;
+        }
+
         /** Whether it ends a transaction, and so runs in an aborted one, too. */
         boolean isTransactionEnd() {
             return parsed.statement() instanceof Statement.Commit

@@ -7,6 +7,7 @@ import io.biplane.sql.scalar.SessionInfo;
 import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextSettings;
 
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ public final class Parameters {
     public Parameters(int count, List<SqlType> declared, TextSettings settings) {
         this.constants = SessionInfo.ofConstants(settings);
         for (int i = 0; i < count; i++) {
-            types.add(i < declared.size() ? declared.get(i).base() : SqlType.UNKNOWN);
+            SqlType type = i < declared.size() ? declared.get(i) : SqlType.UNKNOWN;
+            types.add(SqlType.of(Types.inStatement(type.kind())));
         }
     }
 

@@ -164,8 +164,8 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             return bound(bind.portal(), new Portal(session.own().get(bind.statement())));
         }
         return with(bind.statement(), statement -> {
-            List<Object> values = ParameterDecoder.decode(
-                    bind, statement.description().parameterTypes(), session.style());
+            List<Object> values =
+                    ParameterDecoder.decode(bind, statement.sentTypes(), session.style());
             RowEncoder encoder =
                     RowEncoder.of(statement.description().columns(), bind.resultFormats());
             return bound(bind.portal(), new Portal(statement, values, encoder));
@@ -208,9 +208,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             return goOn();
         }
         return with(describe.name(), statement -> {
-            describe(
-                    statement.description().parameterTypes(),
-                    statement.description().columns());
+            describe(statement.sentTypes(), statement.description().columns());
             return goOn();
         });
     }

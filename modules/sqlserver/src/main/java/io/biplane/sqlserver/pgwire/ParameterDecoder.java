@@ -29,7 +29,7 @@ final class ParameterDecoder {
     }
 
     private static Kind kind(int oid) {
-        return Types.withOid(oid)
+        return Types.declaredWith(oid)
                 .orElseThrow(() -> SqlError.unsupported(
                                 "a parameter of the type with OID " + oid,
                                 "Declare none, or one that docs/sql.md lists.",

@@ -71,6 +71,11 @@ public final class Types {
     /** Those above, then the arrays of each that has any. */
     private static final List<Kind> ALL = withArrays();
 
+    /** Not among all: only parameters are sent as these two. */
+    private static final Kind REAL = new RealKind();
+
+    private static final Kind REALS = new ArrayKind(REAL);
+
     private static final TreeMap<String, Kind> BY_NAME = new TreeMap<>();
     /** Source: PostgreSQL {@code access/transam.h}, ids given by hand are below 10,000. */
     private static final Kind[] BY_OID = new Kind[10_000];
@@ -125,11 +130,27 @@ public final class Types {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    /** The kind with an id of {@code pg_type}: what clients declare parameters with. */
+    /** The kind with an id of {@code pg_type}. */
     public static Optional<Kind> withOid(int oid) {
         return oid >= 0 && oid < BY_OID.length
                 ? Optional.ofNullable(BY_OID[oid])
                 : Optional.empty();
+    }
+
+    /** The same of what clients declare parameters with: FLOAT4 and its arrays, too. */
+    public static Optional<Kind> declaredWith(int oid) {
+        if (oid == REAL.oid()) {
+            return Optional.of(REAL);
+        }
+        return oid == REALS.oid() ? Optional.of(REALS) : withOid(oid);
+    }
+
+    /** The kind that a parameter which is so declared has within its statement. */
+    public static Kind inStatement(Kind declared) {
+        if (declared == REAL) {
+            return Kind.FLOAT8;
+        }
+        return declared == REALS ? arrayOf(Kind.FLOAT8).orElseThrow() : declared;
     }
 
     /**
