@@ -8,8 +8,6 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 
-import java.math.BigDecimal;
-
 /** Literals as constants. */
 final class Literals {
     private Literals() {}
@@ -44,7 +42,7 @@ final class Literals {
         try {
             return new Scalar.Constant(Long.parseLong(digits), SqlType.INT8);
         } catch (NumberFormatException tooLarge) {
-            return new Scalar.Constant(new BigDecimal(digits), SqlType.DECIMAL);
+            return new Scalar.Constant(Kind.DECIMAL.parse(digits), SqlType.DECIMAL);
         }
     }
 }

@@ -14,9 +14,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /** The scalar functions, by name, with their overloads. Greatest and least are built per kind. */
 public final class Builtins {
@@ -68,8 +69,8 @@ public final class Builtins {
         add("length", SqlType.INT8, one, a -> (long) codePoints(a[0]));
         add("char_length", SqlType.INT8, one, a -> (long) codePoints(a[0]));
         add("octet_length", SqlType.INT8, one, a -> (long) utf8(a[0]).length);
-        add("upper", SqlType.STRING, one, a -> string(a[0]).toUpperCase(Locale.ROOT));
-        add("lower", SqlType.STRING, one, a -> string(a[0]).toLowerCase(Locale.ROOT));
+        add("upper", SqlType.STRING, one, a -> mapped(string(a[0]), Character::toUpperCase));
+        add("lower", SqlType.STRING, one, a -> lower(string(a[0])));
         add(
                 "reverse",
                 SqlType.STRING,
@@ -244,21 +245,36 @@ public final class Builtins {
         return joined.toString();
     }
 
+    static String lower(String text) {
+        return mapped(text, Character::toLowerCase);
+    }
+
+    /**
+     * Each code point by itself, as Go's {@code strings.ToLower} does for CockroachDB. The methods
+     * of {@code String} take quadratic time for letters that become several or look around them.
+     */
+    private static String mapped(String text, IntUnaryOperator letter) {
+        int[] points = text.codePoints().map(letter).toArray();
+        return new String(points, 0, points.length);
+    }
+
     private static String trim(String text, String characters, boolean isLeft, boolean isRight) {
+        BitSet trimmed = new BitSet();
+        characters.codePoints().forEach(trimmed::set);
         int start = 0;
         int end = text.length();
-        while (isLeft && start < end && characters.indexOf(text.codePointAt(start)) >= 0) {
+        while (isLeft && start < end && trimmed.get(text.codePointAt(start))) {
             start = text.offsetByCodePoints(start, 1);
         }
-        while (isRight && end > start && characters.indexOf(text.codePointBefore(end)) >= 0) {
+        while (isRight && end > start && trimmed.get(text.codePointBefore(end))) {
             end = text.offsetByCodePoints(end, -1);
         }
         return text.substring(start, end);
     }
 
     private static Long position(String text, String part) {
-        int at = text.indexOf(part);
-        return at < 0 ? 0L : text.codePointCount(0, at) + 1L;
+        int[] points = text.codePoints().toArray();
+        return new TextSearch(part.codePoints().toArray()).find(points, 0, points.length) + 1L;
     }
 
     private static long length(long length) {
@@ -305,12 +321,21 @@ public final class Builtins {
         if (part.isEmpty()) {
             return text;
         }
-        long count = 0;
-        for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length())) {
-            count++;
+        int[] points = text.codePoints().toArray();
+        int[] sought = part.codePoints().toArray();
+        TextSearch search = new TextSearch(sought);
+        StringBuilder replaced = new StringBuilder();
+        int from = 0;
+        int at = search.find(points, from, points.length);
+        while (at >= 0) {
+            DataErrors.checkLength((long) replaced.length() + at - from + by.length());
+            replaced.append(new String(points, from, at - from)).append(by);
+            from = at + sought.length;
+            at = search.find(points, from, points.length);
         }
-        DataErrors.checkLength(text.length() + count * (by.length() - part.length()));
-        return text.replace(part, by);
+        replaced.append(new String(points, from, points.length - from));
+        DataErrors.checkLength(replaced.length());
+        return replaced.toString();
     }
 
     private static String pad(String text, long length, String filler, boolean isLeft) {

@@ -5,15 +5,23 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
- * LIKE: {@code %} any text, {@code _} one code point, backslash escapes. Takes at most text times
- * pattern steps.
+ * LIKE: {@code %} any text, {@code _} one code point, backslash escapes. Takes as many steps as
+ * text and pattern are long. Only what has a {@code _} between two {@code %} may take their
+ * product, and is given up (54001).
  */
 public final class LikePattern {
+    /** In a part of a pattern: {@code _}. */
+    private static final int ANY = -1;
+
+    /** For one text. Our choice: as for regular expressions, far above any use. */
+    private static final long STEPS_MAX = 200_000_000;
+
     private LikePattern() {}
 
     /** The operator; ILIKE compares in lower case. */
@@ -61,57 +69,100 @@ public final class LikePattern {
     }
 
     private static String lower(Object text) {
-        return ((String) text).toLowerCase(Locale.ROOT);
+        return Builtins.lower((String) text);
     }
 
-    /** Greedy with one point to fall back to: the last {@code %}. */
+    /**
+     * The first part stands at the beginning and the last at the end. Each between them is taken
+     * where it first stands, which leaves the most room to those behind it.
+     */
     static boolean matches(String text, String pattern) {
-        int[] t = text.codePoints().toArray();
-        int[] p = pattern.codePoints().toArray();
-        checkEscapes(p);
-        int at = 0;
-        int inPattern = 0;
-        int afterPercent = -1;
-        int resumeAt = 0;
-        while (at < t.length) {
-            if (inPattern < p.length && p[inPattern] == '%') {
-                afterPercent = ++inPattern;
-                resumeAt = at;
-            } else if (matchesOne(t[at], p, inPattern)) {
-                inPattern += p[inPattern] == '\\' ? 2 : 1;
-                at++;
-            } else if (afterPercent >= 0) {
-                inPattern = afterPercent;
-                at = ++resumeAt;
-            } else {
-                return false;
-            }
+        List<int[]> parts = parts(pattern.codePoints().toArray());
+        Subject subject = new Subject(text.codePoints().toArray());
+        int[] first = parts.get(0);
+        int[] last = parts.get(parts.size() - 1);
+        int end = subject.text.length - last.length;
+        if (parts.size() == 1) {
+            return end == 0 && subject.has(first, 0);
         }
-        while (inPattern < p.length && p[inPattern] == '%') {
-            inPattern++;
-        }
-        return inPattern == p.length;
-    }
-
-    private static void checkEscapes(int[] pattern) {
-        int at = 0;
-        while (at < pattern.length) {
-            at += pattern[at] == '\\' ? 2 : 1;
-        }
-        if (at > pattern.length) {
-            throw new SqlException(
-                    SqlState.INVALID_ESCAPE_SEQUENCE,
-                    "LIKE pattern must not end with escape character");
-        }
-    }
-
-    private static boolean matchesOne(int codePoint, int[] pattern, int at) {
-        if (at >= pattern.length) {
+        if (end < first.length || !subject.has(first, 0) || !subject.has(last, end)) {
             return false;
         }
-        if (pattern[at] != '\\') {
-            return pattern[at] == '_' || pattern[at] == codePoint;
+        int at = first.length;
+        for (int[] part : parts.subList(1, parts.size() - 1)) {
+            int found = subject.find(part, at, end);
+            if (found < 0) {
+                return false;
+            }
+            at = found + part.length;
         }
-        return pattern[at + 1] == codePoint;
+        return true;
+    }
+
+    /** What stands before, between and behind the {@code %}, without escapes; at least one. */
+    private static List<int[]> parts(int[] pattern) {
+        List<int[]> parts = new ArrayList<>();
+        int[] part = new int[pattern.length];
+        int length = 0;
+        int at = 0;
+        while (at < pattern.length) {
+            int next = pattern[at++];
+            if (next == '%') {
+                // Several in a row are as one.
+                if (length > 0 || parts.isEmpty()) {
+                    parts.add(Arrays.copyOf(part, length));
+                }
+                length = 0;
+            } else if (next != '\\') {
+                part[length++] = next == '_' ? ANY : next;
+            } else if (at < pattern.length) {
+                part[length++] = pattern[at++];
+            } else {
+                throw new SqlException(
+                        SqlState.INVALID_ESCAPE_SEQUENCE,
+                        "LIKE pattern must not end with escape character");
+            }
+        }
+        parts.add(Arrays.copyOf(part, length));
+        return parts;
+    }
+
+    /** A text in which parts are looked for. */
+    private static final class Subject {
+        private final int[] text;
+
+        /** Code points that were compared one place after the other. */
+        private long steps;
+
+        Subject(int[] text) {
+            this.text = text;
+        }
+
+        /** As {@link TextSearch#find}, which cannot take a part with {@code _}. */
+        int find(int[] part, int from, int to) {
+            if (Arrays.stream(part).noneMatch(point -> point == ANY)) {
+                return new TextSearch(part).find(text, from, to);
+            }
+            for (int at = from; at + part.length <= to; at++) {
+                if (has(part, at)) {
+                    return at;
+                }
+            }
+            return -1;
+        }
+
+        boolean has(int[] part, int at) {
+            int length = 0;
+            while (length < part.length
+                    && (part[length] == ANY || part[length] == text[at + length])) {
+                length++;
+            }
+            steps += length;
+            if (steps > STEPS_MAX) {
+                throw new SqlException(
+                        SqlState.STATEMENT_TOO_COMPLEX, "LIKE pattern is too complex");
+            }
+            return length == part.length;
+        }
     }
 }

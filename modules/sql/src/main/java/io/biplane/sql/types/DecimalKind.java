@@ -25,6 +25,8 @@ final class DecimalKind extends Kind {
     private static final int WIDTH_MAX = 1_000;
     /** Of a product, which doubles them. Source: the same, for digits before the point. */
     private static final int DIGITS_MAX = 131_072;
+    /** Of a text, whose reading takes quadratic time: all digits, signs, point and exponent. */
+    private static final int LENGTH_MAX = DIGITS_MAX + SCALE_MAX + 16;
     /** The wire's digits are of this base, four decimal ones each. Source: numeric.c. */
     private static final BigInteger WIRE_BASE = BigInteger.valueOf(10_000);
 
@@ -48,10 +50,17 @@ final class DecimalKind extends Kind {
 
     @Override
     public Object parse(String text) {
+        String form = text.strip();
+        if (form.length() > LENGTH_MAX) {
+            throw DataErrors.outOfRange("decimal");
+        }
         try {
-            BigDecimal value = new BigDecimal(text.strip());
+            BigDecimal value = new BigDecimal(form);
             if (Math.abs((long) value.scale()) > SCALE_MAX) {
                 throw DataErrors.outOfRange("decimal exponent");
+            }
+            if (value.precision() - value.scale() > DIGITS_MAX) {
+                throw DataErrors.outOfRange("decimal");
             }
             return value.scale() < 0 ? value.setScale(0) : value;
         } catch (NumberFormatException malformed) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class Units {
     private static final Pattern NUMBER_AND_UNIT =
-            Pattern.compile("\\s*([0-9]{1,15}(?:\\.[0-9]{1,9})?)\\s*([a-zA-Z]*)\\s*");
+            Pattern.compile("\\s*([0-9]{1,15}(?:\\.[0-9]{1,9})?)\\s*+([a-zA-Z]*)\\s*");
 
     private record Unit(String name, double size) {}
 

@@ -229,6 +229,14 @@ class LimitsTest {
             53200 # array_to_string(ARRAY(SELECT generate_series(1, 1000)), repeat('x', 16000000))
             53200 # x || x FROM (SELECT repeat('x', 16000000) AS x) s
             22P02 # (repeat('1', 20000) || 'x')::FLOAT8
+            22P02 # repeat('1s ', 100)::INTERVAL
+            22P02 # repeat('1s ', 5000000)::INTERVAL
+            22P02 # ('2020-01-01 10:00' || repeat('+1', 1000000) || ' x')::DATE
+            22003 # repeat('1', 131073)::DECIMAL
+            22003 # repeat('1', 16000000)::DECIMAL
+            22003 # repeat('1', 16000000)::JSONB
+            22023 # set_config('statement_timeout', '1' || repeat(' ', 1000000) || '!', false)
+            54001 # repeat('a', 2000000) LIKE '%' || repeat('a_', 500000) || 'b%'
             """)
     void when_aValueIsNoneOrTooLarge_then_theStatementFails(String code, String selected) {
         assertThat(server.run(session, "SELECT " + selected)
@@ -236,6 +244,30 @@ class LimitsTest {
                         .orElseThrow()
                         .code())
                 .isEqualTo(code);
+    }
+
+    /** In steps as many as the product of their lengths, these would take minutes or hours. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            repeat('a', 2000000) NOT LIKE '%' || repeat('a', 1000000) || 'b'
+            repeat('a', 2000000) NOT LIKE '%' || repeat('a_', 500000) || 'b'
+            repeat('a', 2000000) || 'bc' LIKE '%' || repeat('a', 1000000) || 'b%'
+            repeat('Σ', 1000000) ILIKE '%σ'
+            strpos(repeat('a', 4000000) || 'b', repeat('a', 2000000) || 'b') = 2000001
+            replace(repeat('a', 4000000) || 'b', repeat('a', 2000000) || 'b', '') = repeat('a', 2000000)
+            btrim(repeat('a', 4000000), repeat('b', 4000000) || 'a') = ''
+            upper(repeat('ßä', 1000000)) = repeat('ßÄ', 1000000)
+            lower(repeat('İ', 2000000)) = repeat('i', 2000000)
+            length(('"' || repeat('\\u0041', 1000000) || '"')::JSONB::STRING) = 1000002
+            """)
+    void when_textsAreLong_then_theyAreSearchedAndReadAtOnce(String condition) {
+        assertThat(server.run(session, "SELECT " + condition).rows()).containsExactly(Row.of(true));
+    }
+
+    @Test
+    void when_aNumberIsWrittenWithTooManyDigits_then_itIsRefused() {
+        StatementResult result = server.run(session, "SELECT " + "1".repeat(200_000) + " > 0");
+        assertThat(result.error().orElseThrow().code()).isEqualTo("22003");
     }
 
     @Test

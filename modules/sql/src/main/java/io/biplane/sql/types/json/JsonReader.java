@@ -3,6 +3,7 @@ package io.biplane.sql.types.json;
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.types.Kind;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.regex.Pattern;
 final class JsonReader {
     /** Deepest nesting. Our choice: above any use, below the smallest stack. */
     private static final int DEPTH_MAX = 1_000;
-    /** Longest exponent, so that a short text cannot ask for gigabytes of digits. Our choice. */
-    private static final int SCALE_MAX = 10_000;
 
     private static final Pattern NUMBER =
             Pattern.compile("-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]{1,6})?");
@@ -136,11 +135,7 @@ final class JsonReader {
             throw malformed();
         }
         position = matcher.end();
-        BigDecimal number = new BigDecimal(matcher.group());
-        if (Math.abs((long) number.scale()) > SCALE_MAX) {
-            throw DataErrors.outOfRange("decimal exponent");
-        }
-        return new Json.Number(number.scale() < 0 ? number.setScale(0) : number);
+        return new Json.Number((BigDecimal) Kind.DECIMAL.parse(matcher.group()));
     }
 
     private String string() {
@@ -172,10 +167,11 @@ final class JsonReader {
         if (known >= 0) {
             return "\"\\/\b\f\n\r\t".charAt(known);
         }
-        if (c != 'u' || !text.substring(position).matches("(?s)[0-9a-fA-F]{4}.*")) {
+        String digits = text.substring(position, Math.min(position + 4, text.length()));
+        if (c != 'u' || !digits.matches("[0-9a-fA-F]{4}")) {
             throw malformed();
         }
-        int code = Integer.parseInt(text.substring(position, position + 4), 16);
+        int code = Integer.parseInt(digits, 16);
         position += 4;
         if (code == 0) {
             throw new SqlException(

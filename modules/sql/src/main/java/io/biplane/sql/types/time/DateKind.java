@@ -26,7 +26,7 @@ public final class DateKind extends Kind.OfLong {
     private static final long EPOCH_DAY = LocalDate.of(2000, 1, 1).toEpochDay();
     /** A time behind the day is allowed and left out. */
     private static final Pattern FORM = Pattern.compile(
-            "(\\d{4,7})-(\\d{1,2})-(\\d{1,2})(?:[ T]+\\d{1,2}:\\d{2}\\S*)?(?: ?([+-]\\d\\S*|Z|UTC))?( BC)?",
+            "(\\d{4,7})-(\\d{1,2})-(\\d{1,2})(?:[ T]+\\d{1,2}:\\d{2}\\S*+)?(?: ?([+-]\\d\\S*|Z|UTC))?( BC)?",
             Pattern.CASE_INSENSITIVE);
 
     private DateKind() {

@@ -20,6 +20,9 @@ final class IntervalText {
     private static final Pattern ISO_PART =
             Pattern.compile("(?<time>T)?(?<number>-?\\d+(?:\\.\\d+)?)(?<unit>[YMWDHS])");
 
+    /** Of a text, whose reading takes quadratic time. Source: the buffer of {@code interval_in}. */
+    private static final int LENGTH_MAX = 256;
+
     /** What a unit adds to. */
     private enum Field {
         MONTHS,
@@ -60,6 +63,9 @@ final class IntervalText {
 
     static Interval parse(String text) {
         String form = text.strip();
+        if (form.length() > LENGTH_MAX) {
+            throw DataErrors.invalidText("interval", text);
+        }
         try {
             Sum sum = new Sum();
             boolean isRead = form.startsWith("P")
