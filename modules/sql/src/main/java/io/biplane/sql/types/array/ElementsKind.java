@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What arrays and vectors share: values that are lists of values of another kind. */
 public abstract class ElementsKind extends Kind {
@@ -105,6 +106,15 @@ public abstract class ElementsKind extends Kind {
 
     @Override
     public Object fromBinary(byte[] bytes) {
+        return read(bytes, element::fromBinary);
+    }
+
+    @Override
+    public Object fromParameter(byte[] bytes) {
+        return read(bytes, element::fromParameter);
+    }
+
+    private Object read(byte[] bytes, Function<byte[], Object> readElement) {
         try {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             int dimensions = buffer.getInt();
@@ -118,7 +128,7 @@ public abstract class ElementsKind extends Kind {
             }
             List<Object> elements = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                elements.add(item(buffer));
+                elements.add(item(buffer, readElement));
             }
             return new SqlArray(elements);
         } catch (BufferUnderflowException tooShort) {
@@ -126,7 +136,7 @@ public abstract class ElementsKind extends Kind {
         }
     }
 
-    private Object item(ByteBuffer buffer) {
+    private Object item(ByteBuffer buffer, Function<byte[], Object> readElement) {
         int length = buffer.getInt();
         if (length < 0) {
             return Null.NULL;
@@ -136,7 +146,7 @@ public abstract class ElementsKind extends Kind {
         }
         byte[] bytes = new byte[length];
         buffer.get(bytes);
-        return element.fromBinary(bytes);
+        return readElement.apply(bytes);
     }
 
     /** By the first elements that differ, then by length. */

@@ -61,4 +61,9 @@ public final class RecordKind extends ElementsKind {
     public Object fromBinary(byte[] bytes) {
         throw DataErrors.invalidBinary("record");
     }
+
+    @Override
+    public Object fromParameter(byte[] bytes) {
+        return fromBinary(bytes);
+    }
 }
