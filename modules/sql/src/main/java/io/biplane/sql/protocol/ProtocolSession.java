@@ -32,6 +32,8 @@ public final class ProtocolSession {
             return session.execute(run.statement(), run.parameters());
         } else if (call instanceof SessionCall.Prepare prepare) {
             return session.prepare(prepare.name(), prepare.sql(), prepare.declared());
+        } else if (call instanceof SessionCall.Reserve reserve) {
+            return session.reserve(reserve.name(), reserve.sql());
         } else if (call instanceof SessionCall.Find find) {
             return session.checkPrepared(find.name());
         } else if (call instanceof SessionCall.Configure configure) {
@@ -87,6 +89,11 @@ public final class ProtocolSession {
         return new CallReply(
                 result,
                 call.preparedName().flatMap(session::prepared),
-                new SessionView(session.state(), reported, notices(), session.style()));
+                new SessionView(
+                        session.state(),
+                        reported,
+                        notices(),
+                        session.style(),
+                        session.reservedNames()));
     }
 }

@@ -66,6 +66,9 @@ public sealed interface SessionCall {
         }
     }
 
+    /** Takes a name for a text that the protocol carries out itself; fails with 42P05. */
+    record Reserve(String name, String sql) implements SessionCall {}
+
     /** Finds what was prepared; fails with 26000. */
     record Find(String name) implements SessionCall {
         @Override

@@ -18,12 +18,14 @@ import java.util.TreeMap;
  * @param reported variables that clients are told of, by the names they are told
  * @param notices since the last time, in order
  * @param style how values are written and read as text
+ * @param reservedNames what {@link SessionCall.Reserve} has taken and nothing has given back
  */
 public record SessionView(
         SessionState state,
         SortedMap<String, String> reported,
         List<Notice> notices,
-        TextStyle style) {
+        TextStyle style,
+        List<String> reservedNames) {
     /**
      * A variable under the name that clients are told. Source: PostgreSQL 15 manual §55.2.7;
      * {@code crdb_version} is CockroachDB's.
@@ -50,6 +52,7 @@ public record SessionView(
 
     public SessionView {
         notices = List.copyOf(notices);
+        reservedNames = List.copyOf(reservedNames);
     }
 
     /** What is reported of {@code variables}; {@code before} itself if that is still so. */

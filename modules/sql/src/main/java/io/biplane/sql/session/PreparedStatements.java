@@ -2,6 +2,7 @@ package io.biplane.sql.session;
 
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.ParsedStatement;
@@ -59,16 +60,32 @@ public final class PreparedStatements {
 
     private final LinkedHashMap<String, Prepared> byName = new LinkedHashMap<>();
 
+    /** Texts that a protocol carries out itself, such as a COPY, by names that no other has. */
+    private final TreeMap<String, String> reserved = new TreeMap<>();
+
     PreparedStatements() {}
 
     /** Refuses a name that is taken; the unnamed statement may be replaced. */
     void checkFree(Name name) {
-        if (!name.text().isEmpty() && byName.containsKey(name.text())) {
+        if (!name.text().isEmpty() && isTaken(name.text())) {
             throw new SqlException(
                     SqlState.DUPLICATE_PREPARED_STATEMENT,
                     "prepared statement \"" + name.text() + "\" already exists",
                     name.position());
         }
+    }
+
+    private boolean isTaken(String name) {
+        return byName.containsKey(name) || reserved.containsKey(name);
+    }
+
+    void reserve(String name, String sql) {
+        checkFree(new Name(name, 0));
+        reserved.put(name, sql);
+    }
+
+    List<String> reservedNames() {
+        return List.copyOf(reserved.keySet());
     }
 
     void add(String name, Prepared prepared) {
@@ -78,7 +95,7 @@ public final class PreparedStatements {
     Prepared find(String name, int position) {
         Prepared prepared = byName.get(name);
         if (prepared == null) {
-            throw unknown(name, position);
+            throw reserved.containsKey(name) ? notExecutable(position) : unknown(name, position);
         }
         return prepared;
     }
@@ -89,32 +106,37 @@ public final class PreparedStatements {
 
     /** Those with a name, in its order. */
     List<SessionFacts.Prepared> described() {
-        List<SessionFacts.Prepared> all = new ArrayList<>();
-        new TreeMap<>(byName).forEach((name, statement) -> {
+        TreeMap<String, SessionFacts.Prepared> all = new TreeMap<>();
+        reserved.forEach(
+                (name, sql) -> all.put(name, new SessionFacts.Prepared(name, sql, List.of())));
+        byName.forEach((name, statement) -> {
             if (!name.isEmpty()) {
                 List<Long> types = statement.description().parameterTypes().stream()
                         .map(type -> (long) type.kind().oid())
                         .toList();
-                all.add(new SessionFacts.Prepared(name, statement.sql(), types));
+                all.put(name, new SessionFacts.Prepared(name, statement.sql(), types));
             }
         });
-        return all;
+        return List.copyOf(all.values());
     }
 
     void remove(String name) {
         byName.remove(name);
+        reserved.remove(name);
     }
 
     /** Runs DEALLOCATE; the command tag. */
     String deallocate(Statement.Deallocate statement) {
         if (statement.name().isEmpty()) {
             byName.clear();
+            reserved.clear();
             return "DEALLOCATE ALL";
         }
         Name name = statement.name().get();
-        if (byName.remove(name.text()) == null) {
+        if (!isTaken(name.text())) {
             throw unknown(name.text(), name.position());
         }
+        remove(name.text());
         return "DEALLOCATE";
     }
 
@@ -124,6 +146,14 @@ public final class PreparedStatements {
         prepare.types().forEach(type -> types.add(TypeNames.resolve(type)));
         String sql = Unparser.unparse(prepare.statement());
         return new Prepared(sql, SqlParser.parse(sql), types, StatementDescription.EMPTY);
+    }
+
+    private static SqlException notExecutable(int position) {
+        return SqlError.unsupported(
+                        "EXECUTE of a COPY or of an empty statement",
+                        "Send the messages Bind and Execute.",
+                        position)
+                .toException();
     }
 
     private static SqlException unknown(String name, int position) {

@@ -138,6 +138,20 @@ public final class SqlSession {
         return runner.describe(prepared, work);
     }
 
+    /** Takes {@code name}, not empty, for a text that a protocol carries out itself. */
+    public Promise<StatementResult> reserve(String name, String sql) {
+        WorkCounters work = new WorkCounters();
+        return start(work, () -> {
+            prepared.reserve(name, sql);
+            return Promise.ready(StatementResult.done("PREPARE", work));
+        });
+    }
+
+    /** The names that {@link #reserve} has taken and that are not deallocated. */
+    public List<String> reservedNames() {
+        return prepared.reservedNames();
+    }
+
     /** Runs what was prepared under {@code name}. */
     public Promise<StatementResult> executePrepared(String name, List<?> parameters) {
         WorkCounters work = new WorkCounters();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** A session and what its client was told of it. */
@@ -37,7 +38,7 @@ final class ClientSession {
     /** Statements by name, as the session has them; not all need to be here. */
     private final TreeMap<String, PreparedStatements.Prepared> prepared = new TreeMap<>();
 
-    /** Prepared texts that the session does not know: a COPY, or no statement at all. */
+    /** Prepared texts of which the session has the name at most: a COPY, or no statement at all. */
     private final TreeMap<String, Optional<CopyStatement>> own = new TreeMap<>();
 
     private SortedMap<String, String> reported = Collections.emptySortedMap();
@@ -103,6 +104,9 @@ final class ClientSession {
         String tag = reply.result().commandTag();
         if (tag.equals("DEALLOCATE ALL") || tag.equals("DISCARD ALL")) {
             own.clear();
+        } else if (tag.equals("DEALLOCATE")) {
+            TreeSet<String> kept = new TreeSet<>(reply.view().reservedNames());
+            own.keySet().removeIf(name -> !name.isEmpty() && !kept.contains(name));
         }
         if (tag.startsWith("DEALLOCATE") || tag.startsWith("DISCARD")) {
             prepared.clear();

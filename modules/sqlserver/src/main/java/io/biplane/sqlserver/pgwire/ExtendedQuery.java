@@ -142,16 +142,23 @@ final class ExtendedQuery implements CopyTransfer.Owner {
         }
         Optional<CopyStatement> copy = pieces.stream().findFirst().flatMap(ScriptPhase::copy);
         if (pieces.isEmpty() || copy.isPresent()) {
-            session.own().put(parse.name(), copy);
-            session.output().signal('1');
-            return goOn();
+            return parse.name().isEmpty()
+                    ? parsedOwn(parse.name(), copy)
+                    : call(
+                            new SessionCall.Reserve(parse.name(), parse.sql()),
+                            reply -> parsedOwn(parse.name(), copy));
         }
         List<SqlType> declared = ParameterDecoder.types(parse.parameterOids());
         return call(new SessionCall.Prepare(parse.name(), parse.sql(), declared), reply -> {
-            session.own().remove(parse.name());
             session.output().signal('1');
             return goOn();
         });
+    }
+
+    private Promise<Conversation.Phase> parsedOwn(String name, Optional<CopyStatement> copy) {
+        session.own().put(name, copy);
+        session.output().signal('1');
+        return goOn();
     }
 
     private Promise<Conversation.Phase> bind(FrontendMessage.Bind bind) {
