@@ -7,7 +7,9 @@ import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.style.Utf8;
 
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class ParameterValues {
         if (value == Null.NULL) {
             return value;
         }
+        checkTexts(value);
         Kind to = type.kind();
         if (value.getClass() == to.valueClass()) {
             return to.fit(value, type, false);
@@ -48,6 +51,14 @@ final class ParameterValues {
                         SqlState.DATATYPE_MISMATCH,
                         "argument $" + number + " of class " + value.getClass().getSimpleName()
                                 + " is no value of type " + to.sqlName()));
+    }
+
+    private static void checkTexts(Object value) {
+        if (value instanceof String text) {
+            Utf8.checkNoZero(text);
+        } else if (value instanceof SqlArray array) {
+            array.elements().forEach(ParameterValues::checkTexts);
+        }
     }
 
     private static Object normal(Object value) {

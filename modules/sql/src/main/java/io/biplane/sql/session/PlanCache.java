@@ -10,6 +10,7 @@ import io.biplane.sql.generic.GenericStatement;
 import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.style.Utf8;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class PlanCache {
     }
 
     private ParsedStatement parseFirst(String text) {
+        Utf8.checkNoZero(text);
         ParsedStatement parsed = SqlParser.parse(text);
         GenericStatement.of(text, parsed)
                 .ifPresent(statement -> put(text, new Generic(statement, Optional.empty(), false)));

@@ -4,6 +4,7 @@ import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,5 +75,16 @@ final class TextKind extends Kind.OfString {
     private static Object joined(Object left, Object right) {
         DataErrors.checkLength((long) ((String) left).length() + ((String) right).length());
         return (String) left + right;
+    }
+
+    /** As it was written, also with a zero character: it is for the session to refuse that. */
+    @Override
+    public Object fromBinary(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object fromParameter(byte[] bytes) {
+        return super.fromBinary(bytes);
     }
 }

@@ -8,12 +8,14 @@ import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.SqlArray;
 
 import org.junit.jupiter.api.Test;
 
@@ -219,6 +221,22 @@ class SessionTest {
                         .orElseThrow()
                         .code())
                 .isEqualTo("42804");
+    }
+
+    @Test
+    void when_aParameterOrAStatementHasAZeroCharacter_then_itIsRefused() {
+        SqlArray texts = new SqlArray(List.of(Null.NULL, "a\0b"));
+        assertThat(List.of(
+                        server.run(session, "SELECT $1::STRING", "a\0b"),
+                        server.run(session, "SELECT $1::NAME", "\0"),
+                        server.run(session, "SELECT $1::STRING[]", "{a\0b}"),
+                        server.run(session, "SELECT $1::STRING[]", texts),
+                        server.run(session, "SELECT 'a\0b'"),
+                        server.run(session, "SELECT 1 AS \"a\0b\"")))
+                .extracting(result -> result.error().map(SqlError::code).orElse("taken"))
+                .containsOnly("22021");
+        assertThat(run("SELECT length($1::BYTES)", (Object) new byte[2]).rows())
+                .containsExactly(Row.of(2L));
     }
 
     @Test

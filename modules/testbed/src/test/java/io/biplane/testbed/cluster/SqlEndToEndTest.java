@@ -31,6 +31,18 @@ class SqlEndToEndTest {
         }
     }
 
+    /** The cluster reads each message from its bytes, so the text has to get through them. */
+    @Test
+    void when_aTextHasAZeroCharacter_then_theServerRefusesItAndGoesOn() {
+        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
+            TestClient client = test.client("c1");
+            client.connect("n2", "main");
+            StatementResult refused = client.execute("SELECT $1::STRING", "a\0b");
+            assertThat(refused.error().orElseThrow().code()).isEqualTo("22021");
+            assertThat(client.execute("SELECT $1::STRING", "ab").rows()).hasSize(1);
+        }
+    }
+
     @Test
     void when_anotherNodeHasAWarmCatalog_then_aNewTableIsKnownThereOnceCreateHasAnswered() {
         try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {

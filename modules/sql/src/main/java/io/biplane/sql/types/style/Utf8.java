@@ -18,11 +18,16 @@ public final class Utf8 {
     /** Fails with 22021; a zero byte is no character of a text either. */
     public static String decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
+        checkNoZero(text);
+        // Only where something was replaced is it worth the time to find out whether it was so.
+        return text.indexOf(REPLACEMENT) < 0 ? text : checked(bytes);
+    }
+
+    /** For a text that did not come as bytes; fails with 22021. */
+    public static void checkNoZero(String text) {
         if (text.indexOf('\0') >= 0) {
             throw invalid(new byte[1], 0);
         }
-        // Only where something was replaced is it worth the time to find out whether it was so.
-        return text.indexOf(REPLACEMENT) < 0 ? text : checked(bytes);
     }
 
     private static String checked(byte[] bytes) {
