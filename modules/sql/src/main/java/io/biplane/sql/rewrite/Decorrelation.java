@@ -8,6 +8,7 @@ import io.biplane.sql.rewrite.Flat.Need;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.TreeSet;
 
 /** Tries to make one Apply a join. Made for one node; stateless but for it. */
 final class Decorrelation {
+    private static final Scalar TRUE = new Scalar.Constant(true, SqlType.BOOL);
+
     private final Rewriter rewriter;
     private final Rel.Apply apply;
     private final int leftWidth;
@@ -133,8 +136,10 @@ final class Decorrelation {
     }
 
     /**
-     * The right side's base joined, with the outputs computed above. Of a left join they have to be
-     * computed below, since a row without a match has NULLs, whatever they would make of them.
+     * The right side's base joined, with the outputs computed above. Of a left join a row without a
+     * match has NULLs, whatever they would make of them. So they are computed below if all left
+     * rows ask for the same; else above, where a further column tells of a match, since a row that
+     * nobody asks for must not make them fail.
      */
     private Optional<Rel> plainJoin(Flat flat) {
         Rel base = flat.base();
@@ -146,9 +151,16 @@ final class Decorrelation {
             }
             int baseWidth = Rels.types(base).size();
             List<Scalar> both = new ArrayList<>(columns(base, 0, baseWidth));
-            both.addAll(outputs);
+            boolean isSameForAll = apply.on().isEmpty()
+                    && flat.conditions().stream().noneMatch(Decorrelation::hasArgument);
+            both.addAll(isSameForAll ? outputs : List.of(TRUE));
             base = new Rel.Project(base, both);
-            outputs = columns(base, baseWidth, both.size());
+            List<Scalar> added = columns(base, baseWidth, both.size());
+            outputs = isSameForAll
+                    ? added
+                    : outputs.stream()
+                            .map(output -> onlyIf(added.get(0), output))
+                            .toList();
         }
         List<Scalar> conditions = new ArrayList<>();
         flat.conditions().forEach(condition -> conditions.add(outside(condition)));
@@ -164,6 +176,19 @@ final class Decorrelation {
                         ? Optional.empty()
                         : Optional.of(Scalars.conjunction(conditions)));
         return Optional.of(new Rel.Project(join, visible));
+    }
+
+    /** NULL in a row without a match, as a column is by itself. */
+    private static Scalar onlyIf(Scalar isMatched, Scalar output) {
+        if (output instanceof Scalar.Column) {
+            return output;
+        }
+        return output.equals(TRUE)
+                ? isMatched
+                : new Scalar.Choice(
+                        List.of(isMatched),
+                        List.of(output),
+                        new Scalar.Constant(Null.NULL, output.type()));
     }
 
     private static List<Scalar> columns(Rel rel, int from, int to) {
