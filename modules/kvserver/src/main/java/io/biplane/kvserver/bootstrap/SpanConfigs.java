@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * {@code num_replicas}.
  */
 public final class SpanConfigs {
-    /** Asks for no more voters than a range has. */
+    /** Asks for as many voters as a range has. */
     public static final SpanConfigs NONE = of(BootstrapPlan.NONE);
 
     private final NavigableMap<Key, Integer> votersByStart = new TreeMap<>();
@@ -33,11 +33,14 @@ public final class SpanConfigs {
      * The voters that a range needs: those that are wanted, or with fewer nodes the largest odd
      * number that they allow. Source: CockroachDB {@code GetNeededVoters}.
      *
-     * @param nodes those of the cluster that do not leave it, dead ones too
+     * @param nodes how many could have one
      */
     public int neededVoters(RangeDescriptor range, int nodes) {
         Map.Entry<Key, Integer> config = votersByStart.floorEntry(range.span().start());
-        int wanted = config == null ? 1 : config.getValue();
+        if (config == null) {
+            return range.replicas().size();
+        }
+        int wanted = config.getValue();
         return nodes >= wanted ? wanted : nodes - (nodes + 1) % 2;
     }
 }

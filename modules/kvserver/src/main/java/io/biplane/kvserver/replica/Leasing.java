@@ -64,6 +64,8 @@ final class Leasing {
         boolean keeps =
                 context.node().settings().plantedBug() == PlantedKvBug.KEEP_LEASE_OVER_RESTART;
         this.givenUpSequence = keeps ? 0 : givenUpSequence;
+        support.followLease(
+                () -> lease().filter(last -> last.kind() == LeaseKind.LEADER).isPresent());
     }
 
     Optional<Lease> lease() {

@@ -125,7 +125,7 @@ final class Reporter {
 
         @Override
         public Timestamp now() {
-            return context.node().views().clock().peek();
+            return context.node().views().clock().watch();
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.biplane.raft.port.LeaderSupport;
 
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Store liveness as one Raft core sees it. Promises are given in hybrid time and Raft runs on
@@ -27,6 +28,8 @@ final class StoreSupport implements LeaderSupport {
     private final TreeMap<Timestamp, Long> carriedOver = new TreeMap<>();
     /** The way back, for those that have not run out: Raft keeps the latest it has seen. */
     private final TreeMap<Long, Timestamp> promised = new TreeMap<>();
+
+    private BooleanSupplier hasLeaderLease = () -> false;
 
     StoreSupport(ReplicaContext context, Peers peers) {
         this.context = context;
@@ -73,15 +76,25 @@ final class StoreSupport implements LeaderSupport {
                         == LeaseKind.LEADER;
     }
 
+    /** A leader lease that lapses before it has changed its kind ends only with its term. */
     @Override
     public boolean needsPromises() {
+        return wantsLeaderLease() || hasLeaderLease.getAsBoolean();
+    }
+
+    private boolean wantsLeaderLease() {
         return isWanted() && asksForPromises();
+    }
+
+    /** Takes who knows whether the last lease that was applied is a leader lease. */
+    void followLease(BooleanSupplier isLeaderLease) {
+        hasLeaderLease = isLeaderLease;
     }
 
     @Override
     public boolean wouldBeSupportedBy(ReplicaId follower) {
         SupportView view = context.node().views().support().current();
-        if (!needsPromises() || view.isHeldBack()) {
+        if (!wantsLeaderLease() || view.isHeldBack()) {
             return true;
         }
         Timestamp now = context.node().views().clock().peek();

@@ -23,8 +23,9 @@ import java.util.TreeMap;
 
 /**
  * Replaces replicas on nodes that are dead by liveness or leave the cluster, adds those that a
- * range lacks, and finishes membership changes left half done, for the ranges whose lease and
- * leadership are here; one range at a time. Source: CockroachDB {@code replicate_queue.go}.
+ * range lacks, takes away one that makes their number even, and finishes membership changes left
+ * half done, for the ranges whose lease and leadership are here; one range at a time. Source:
+ * CockroachDB {@code replicate_queue.go}.
  */
 final class ReplicateQueue implements StoreQueue {
     /**
@@ -128,16 +129,19 @@ final class ReplicateQueue implements StoreQueue {
 
     private boolean needsRepair(RangeDescriptor descriptor) {
         LivenessView liveness = setup.views().liveness().current();
-        boolean isHalfGrown = descriptor.replicas().size() % 2 == 0 && lacks(descriptor, liveness);
         return descriptor.isChanging()
-                || isHalfGrown
+                || isEven(descriptor)
+                        && (lacks(descriptor, liveness) || hasSurplus(descriptor, liveness))
                 || !toReplace(descriptor, liveness).isEmpty();
     }
 
-    private boolean lacks(RangeDescriptor descriptor, LivenessView liveness) {
-        int nodes = liveness.active().size();
-        return descriptor.replicas().size()
-                < setup.settings().spans().neededVoters(descriptor, nodes);
+    /** Such a group bears no more failures than a smaller one, and has more nodes that may fail. */
+    private static boolean isEven(RangeDescriptor descriptor) {
+        return descriptor.replicas().size() % 2 == 0;
+    }
+
+    private int needed(RangeDescriptor descriptor, List<NodeId> nodes) {
+        return setup.settings().spans().neededVoters(descriptor, nodes.size());
     }
 
     /**
@@ -227,20 +231,65 @@ final class ReplicateQueue implements StoreQueue {
                 return Optional.of(new Replica.ChangeReplicas(target, Optional.of(node)));
             }
         }
-        if (!lacks(descriptor, liveness) || wouldBeFragile(descriptor, liveness)) {
-            return Optional.empty();
+        if (lacks(descriptor, liveness)) {
+            return target(descriptor, Optional.empty(), liveness, counts)
+                    .map(node -> new Replica.ChangeReplicas(Optional.of(node), Optional.empty()));
         }
-        return target(descriptor, Optional.empty(), liveness, counts)
-                .map(node -> new Replica.ChangeReplicas(Optional.of(node), Optional.empty()));
+        return Optional.of(descriptor)
+                .filter(range -> hasSurplus(range, liveness))
+                .flatMap(range -> leastNeeded(range, liveness, counts))
+                .map(node -> new Replica.ChangeReplicas(Optional.empty(), Optional.of(node)));
     }
 
     /**
-     * Whether one more voter would leave an even number, which bears no more failures and has more
-     * nodes that may fail. Source: CockroachDB {@code CheckAvoidsFragileQuorum}.
+     * Whether a range is to get a voter. An odd number grows only as far as nodes are there at
+     * present, so that it is not left even. Source: CockroachDB {@code CheckAvoidsFragileQuorum}.
      */
-    private boolean wouldBeFragile(RangeDescriptor descriptor, LivenessView liveness) {
-        return descriptor.replicas().size() % 2 == 1
-                && free(descriptor, liveness).size() < 2;
+    private boolean lacks(RangeDescriptor descriptor, LivenessView liveness) {
+        List<NodeId> nodes = liveness.active().stream()
+                .filter(node -> isEven(descriptor) || isThere(liveness, node))
+                .toList();
+        return descriptor.replicas().size() < needed(descriptor, nodes);
+    }
+
+    /** A node whose machine was wiped is live by its record for some seconds more. */
+    private boolean isThere(LivenessView liveness, NodeId node) {
+        return state(liveness, node) == NodeState.LIVE
+                && (node.equals(setup.self()) || setup.isConnected(node));
+    }
+
+    /** Whether nodes have left a range an even number of voters, of which it needs one less. */
+    private boolean hasSurplus(RangeDescriptor descriptor, LivenessView liveness) {
+        List<NodeId> staying = liveness.active();
+        return isEven(descriptor)
+                && descriptor.replicas().size()
+                        > Math.max(RangeDescriptor.VOTERS_MIN, needed(descriptor, staying))
+                && descriptor.replicas().stream()
+                        .allMatch(replica -> staying.contains(replica.node()));
+    }
+
+    /**
+     * Another voter than this one: one that is not there, then the one that has the most in common
+     * with the others' places, then the fullest, then the lowest id.
+     */
+    private Optional<NodeId> leastNeeded(
+            RangeDescriptor descriptor, LivenessView liveness, TreeMap<NodeId, Integer> counts) {
+        return descriptor.replicas().stream()
+                .map(ReplicaDescriptor::node)
+                .filter(node -> !node.equals(setup.self()))
+                .sorted()
+                .max(Comparator.<NodeId, Boolean>comparing(node -> !isThere(liveness, node))
+                        .thenComparingLong(node ->
+                                place(node).tiersSharedWith(places(descriptor, Optional.of(node))))
+                        .thenComparingInt(node -> counts.getOrDefault(node, 0)));
+    }
+
+    private List<Locality> places(RangeDescriptor descriptor, Optional<NodeId> without) {
+        return descriptor.replicas().stream()
+                .map(ReplicaDescriptor::node)
+                .filter(node -> !without.equals(Optional.of(node)))
+                .map(this::place)
+                .toList();
     }
 
     /** The living nodes that have no replica of a range, by id. */
@@ -303,11 +352,7 @@ final class ReplicateQueue implements StoreQueue {
             Optional<NodeId> leaving,
             LivenessView liveness,
             TreeMap<NodeId, Integer> counts) {
-        List<Locality> taken = descriptor.replicas().stream()
-                .map(ReplicaDescriptor::node)
-                .filter(node -> !leaving.equals(Optional.of(node)))
-                .map(this::place)
-                .toList();
+        List<Locality> taken = places(descriptor, leaving);
         List<NodeId> failed = tried.getOrDefault(descriptor.id(), List.of());
         Optional<NodeId> best = Optional.empty();
         long bestScore = Long.MAX_VALUE;

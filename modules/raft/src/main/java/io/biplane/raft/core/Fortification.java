@@ -126,20 +126,22 @@ final class Fortification {
         if (reached != Long.MAX_VALUE) {
             return reached;
         }
-        boolean hasPromised = withPromised(0) != Long.MIN_VALUE;
         long lengthNanos =
                 Math.max(s.config.timing().timeoutNanosMin(), s.support.usefulPromiseNanos());
-        return hasPromised || s.support.needsPromises() ? nowNanos + lengthNanos : 0;
+        return s.support.needsPromises() ? nowNanos + lengthNanos : 0;
     }
 
     /**
      * Whether a quorum of the present configuration supports this leader for less long than it was
      * promised in this term. Then no other configuration may follow: quorums of two configurations
-     * in a row have a member in common, those of three do not.
+     * in a row have a member in common, those of three do not. A leader that has no use for
+     * promises any more gets no new ones, and only waits for the end of the old.
      */
     boolean isSupportBehind(long nowNanos) {
         long promised = supportedUntilNanos(nowNanos);
-        return promised != Long.MIN_VALUE && presentSupportNanos(nowNanos) < promised;
+        return promised != Long.MIN_VALUE
+                && presentSupportNanos(nowNanos) < promised
+                && (promised > nowNanos || s.support.needsPromises());
     }
 
     /** What {@link #isSupportBehind} compares, in words. */

@@ -49,8 +49,8 @@ public interface LeaderSupport {
     }
 
     /**
-     * Whether this replica's lease would rest on promises. If not, a leader that is a quorum by
-     * itself gives itself none: members that come later would have to make it too, and never do.
+     * Whether this replica's lease rests on promises, or would. If not, a leader that is a quorum
+     * by itself gives itself none: members that come later would have to make it too, and never do.
      */
     default boolean needsPromises() {
         return asksForPromises();

@@ -120,6 +120,7 @@ final class WithoutEffectNotesTest {
             nodes: 3                 | kill: follower(main.kv)                     |
             nodes: 2                 | kill: n1                                    | with two nodes
             nodes: 2, spare_nodes: 1 | add_node: n3 }, { at: 9s, kill: n1          |
+            nodes: 2, spare_nodes: 1 | kill: n1 }, { at: 9s, add_node: n3          | with two nodes
             nodes: 2, replication: 1 | kill: n1                                    |
             nodes: 2                 | slow_cpu: { node: n1, factor: 2 }           |
             """)

@@ -12,6 +12,7 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
@@ -226,16 +227,21 @@ final class SettingCheck {
 
     /** Notes that of two nodes neither can stand in for the other. */
     void noteTwoNodes(Scenario scenario, ClusterSpec cluster) {
+        long growsAtNanos = scenario.timeline().stream()
+                .filter(step -> step.verb() instanceof ProcessVerb.AddNode)
+                .mapToLong(step -> step.trigger() instanceof StepTrigger.At at ? at.atNanos() : -1)
+                .min()
+                .orElse(Long.MAX_VALUE);
         boolean isOneLost = scenario.timeline().stream()
+                .filter(step -> growsAtNanos == Long.MAX_VALUE
+                        || step.trigger() instanceof StepTrigger.At at
+                                && at.atNanos() <= growsAtNanos)
                 .map(TimelineStep::verb)
                 .filter(FaultBudget::takesItsNodes)
                 .flatMap(verb -> verb.sides().get(0).stream())
                 .anyMatch(target ->
                         scenario.clusters().size() == 1 || target.mayBeIn(cluster.name()));
-        boolean mayGrow = scenario.timeline().stream()
-                .anyMatch(step -> step.verb() instanceof ProcessVerb.AddNode);
         if (isOneLost
-                && !mayGrow
                 && cluster.founders().size() == 2
                 && cluster.storage().replicationFactor() > 1) {
             context.note(

@@ -19,7 +19,7 @@ public final class BudgetKeys {
             "false",
             "Whether a fault that nothing heals (wipe, damage_disk) waits while it would take the "
                     + "quorum from a range, by where the replicas are then. Copies on nodes that are "
-                    + "down or cut off do not count. A decommission waits while it could move half of a range's copies to disks that are damaged or lose syncs.");
+                    + "down or cut off do not count. It also waits while a range is about to get more replicas. A decommission waits while it could move half of a range's copies to disks that are damaged or lose syncs.");
     public static final SchemaKey<Integer> MAX_UNAVAILABLE = optional(
             "max_unavailable",
             Quantities.count("node-count", 1, 300),

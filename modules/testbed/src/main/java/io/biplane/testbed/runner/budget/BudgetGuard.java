@@ -3,6 +3,8 @@ package io.biplane.testbed.runner.budget;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
+import io.biplane.kvserver.change.NodeState;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -119,7 +121,26 @@ public final class BudgetGuard {
         without.addAll(taken);
         Copies copies = new Copies(cluster, without, forgets);
         return tooMany(taken, unavailable, cluster)
-                .or(() -> isDiskSafe ? Optional.empty() : lostForGood(taken, copies, cluster));
+                .or(() -> isDiskSafe
+                        ? Optional.empty()
+                        : lostForGood(taken, copies, cluster)
+                                .or(() -> growing(unavailable, cluster)));
+    }
+
+    /** Nobody knows yet which nodes the quorum of such a range will need. */
+    private Optional<String> growing(Set<String> unavailable, SimCluster cluster) {
+        SpanConfigs spans = SpanConfigs.of(cluster.plan());
+        int nodes = (int) others(unavailable, cluster).stream()
+                .filter(node -> Availability.shown(cluster, node) != NodeState.DECOMMISSIONING)
+                .count();
+        return cluster.ranges().stream()
+                .filter(range -> range.replicas().stream()
+                                .filter(ReplicaDescriptor::isVoter)
+                                .count()
+                        < spans.neededVoters(range, nodes))
+                .findFirst()
+                .map(range -> rangeNames.apply(cluster.fullName(range.id().toString()))
+                        + " is about to get more replicas");
     }
 
     /**

@@ -134,8 +134,8 @@ public final class ClusterHealth {
     }
 
     /**
-     * Whether one of its voters is away. A range that a decommissioning has left with fewer keeps
-     * that number (docs/decisions/0362).
+     * Whether one of its voters is away. One that is yet to grow with its cluster is not short:
+     * that may take longer than a window (docs/decisions/0442).
      */
     private static boolean isShort(
             RangeDescriptor range, SimCluster cluster, Set<String> unavailable) {
