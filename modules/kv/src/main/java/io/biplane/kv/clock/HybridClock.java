@@ -14,7 +14,7 @@ public final class HybridClock {
 
     private final Limits limits = new Limits();
 
-    /** Told when something needs the node's attention; they do no more than tell an actor. */
+    /** Told when something needs the node's attention; they only tell an actor, or the trace. */
     private Alarms alarms = Alarms.NONE;
 
     /** Between which the physical part of a reading stays. */

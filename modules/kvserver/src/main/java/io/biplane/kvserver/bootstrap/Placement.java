@@ -32,8 +32,7 @@ final class Placement {
      *     allow
      */
     List<NodeId> choose(int turn, int wanted) {
-        int odd = ring.size() % 2 == 1 ? ring.size() : ring.size() - 1;
-        int count = Math.max(1, Math.min(wanted, odd));
+        int count = Math.max(1, Math.min(wanted, SpanConfigs.mostVoters(ring.size())));
         List<NodeId> chosen = new ArrayList<>(count);
         List<Locality> taken = new ArrayList<>(count);
         while (chosen.size() < count) {

@@ -40,7 +40,11 @@ public final class SpanConfigs {
         if (config == null) {
             return range.replicas().size();
         }
-        int wanted = config.getValue();
-        return nodes >= wanted ? wanted : nodes - (nodes + 1) % 2;
+        return Math.min(config.getValue(), mostVoters(nodes));
+    }
+
+    /** The largest odd number of voters that so many nodes allow; negative for none. */
+    public static int mostVoters(int nodes) {
+        return nodes % 2 == 1 ? nodes : nodes - 1;
     }
 }

@@ -270,10 +270,12 @@ final class MemberChanger {
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
         } else if (lag.isSmall(learner.get(), context.nowNanos())) {
-            if (wanted.remove().filter(now::isOn).isPresent()) {
-                propose(Members.joint(now, incoming, wanted.remove().get()));
-            } else if (probe.hasQuorumOf(Members.promoted(now, incoming))) {
-                propose(Members.promoted(now, incoming));
+            boolean swaps = wanted.remove().filter(now::isOn).isPresent();
+            RangeDescriptor next = swaps
+                    ? Members.joint(now, incoming, wanted.remove().get())
+                    : Members.promoted(now, incoming);
+            if (swaps || probe.hasQuorumOf(next)) {
+                propose(next);
             }
         }
     }

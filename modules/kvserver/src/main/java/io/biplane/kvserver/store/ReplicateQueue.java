@@ -6,6 +6,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.address.Locality;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.replica.Replica;
@@ -330,7 +331,7 @@ final class ReplicateQueue implements StoreQueue {
                 .filter(node -> !node.equals(leaving))
                 .toList();
         long live = others.stream().filter(node -> isLive(liveness, node)).count();
-        int neededMax = staying.size() - (staying.size() + 1) % 2; // an odd number
+        int neededMax = SpanConfigs.mostVoters(staying.size());
         return !staying.contains(leaving)
                 && (others.containsAll(staying) || others.size() >= neededMax)
                 && staying.size() >= RangeDescriptor.VOTERS_MIN
