@@ -16,14 +16,14 @@ clusters:
 disk: { sync: 60ms ± 10ms }
 
 load:
-  kv: { workload: kv, clients: 40, rate: 150/s, until: 3s, read_percent: 10, keys: 200, timeout: 20s }
+  kv: { workload: kv, clients: 40, rate: 100/s, read_percent: 10, keys: 200, timeout: 20s }
 
 timeline:
   - { at: 1s, id: tears, torn_tail: all_nodes, for: 3s }
   - { at: 2s, id: outage, power_off: all_nodes, for: 1s }
 
 warmup: 0s
-horizon: 16s
+horizon: 20s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
