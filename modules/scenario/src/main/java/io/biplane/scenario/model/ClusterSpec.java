@@ -47,8 +47,12 @@ public record ClusterSpec(
 
     /** Of each table range at the start: as many as are asked for and the nodes allow, and odd. */
     public int voters() {
-        int most = Math.min(storage.replicationFactor(), founders().size());
-        return most % 2 == 0 ? most - 1 : most;
+        return mostVoters(Math.min(storage.replicationFactor(), founders().size()));
+    }
+
+    /** The largest odd number of voters that so many nodes allow; at least one. */
+    public static int mostVoters(int nodes) {
+        return Math.max(1, nodes % 2 == 0 ? nodes - 1 : nodes);
     }
 
     /** The node of that name. */

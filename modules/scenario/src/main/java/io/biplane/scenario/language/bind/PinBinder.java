@@ -4,6 +4,7 @@ import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.StorageSpec.Pin;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
@@ -95,8 +96,7 @@ final class PinBinder {
         }
         boolean isSystem = entry.key() instanceof RangeRef.OfSystem;
         int wanted = isSystem ? SYSTEM_REPLICATION : cluster.value(ClusterKeys.REPLICATION);
-        int possible = founders % 2 == 1 ? founders : Math.max(1, founders - 1);
-        int count = Math.min(wanted, possible);
+        int count = Math.min(wanted, ClusterSpec.mostVoters(founders));
         if (nodes.size() != count) {
             report(
                     position,
