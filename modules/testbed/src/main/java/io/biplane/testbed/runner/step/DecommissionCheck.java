@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.step;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -22,6 +23,9 @@ public final class DecommissionCheck {
     /** Those that may take a replica, at the latest when they are back. */
     private final List<NodeId> stores;
 
+    /** How many nodes the ranges grow onto until these are marked. */
+    private final int nodesBefore;
+
     /**
      * A check of one cluster.
      *
@@ -32,11 +36,13 @@ public final class DecommissionCheck {
         this.marked = List.copyOf(marked);
         this.cluster = cluster;
         this.leaving = List.copyOf(named);
-        this.stores = Availability.members(cluster).stream()
+        List<NodeId> before = Availability.members(cluster).stream()
                 .filter(machine -> Availability.shown(cluster, machine) != NodeState.DEAD)
                 .flatMap(machine -> machine.id().stream())
-                .filter(this::stays)
+                .filter(node -> !marked.contains(node))
                 .toList();
+        this.nodesBefore = before.size();
+        this.stores = before.stream().filter(this::stays).toList();
     }
 
     private boolean stays(NodeId node) {
@@ -48,9 +54,9 @@ public final class DecommissionCheck {
         List<RangeDescriptor> blocked =
                 cluster.ranges().stream().filter(this::isBlocked).toList();
         String counts = leaving.stream()
-                .filter(node -> blocked.stream().anyMatch(range -> range.isOn(node)))
+                .filter(node -> blocked.stream().anyMatch(range -> needs(range, node)))
                 .map(node -> name(node) + " has "
-                        + blocked.stream().filter(range -> range.isOn(node)).count()
+                        + blocked.stream().filter(range -> needs(range, node)).count()
                         + " replicas blocked")
                 .collect(Collectors.joining(", "));
         return Optional.of("ranges blocking decommission detected: " + counts
@@ -64,13 +70,25 @@ public final class DecommissionCheck {
                 .orElse(Availability.formerName(node.toString()));
     }
 
-    /** One that is amid a change of its replicas is not judged. */
+    /** A range that grows and is blocked all the same has no choice of nodes. */
+    private boolean needs(RangeDescriptor range, NodeId node) {
+        return range.isOn(node) || stores.size() < grown(range) && !marked.contains(node);
+    }
+
+    /** The voters that a range is about to have; none if it has not begun to grow. */
+    private int grown(RangeDescriptor range) {
+        int needed = SpanConfigs.of(cluster.plan()).neededVoters(range, nodesBefore);
+        return range.replicas().size() > 1 ? Math.min(needed, RangeDescriptor.VOTERS_MIN) : 0;
+    }
+
+    /** The number of its replicas says nothing of a range that is amid a change of them. */
     private boolean isBlocked(RangeDescriptor range) {
         long staying = range.replicas().stream()
                 .filter(replica -> stays(replica.node()))
                 .count();
         long free = stores.stream().filter(node -> !range.isOn(node)).count();
-        return !range.isChanging()
-                && staying + free < Math.min(range.replicas().size(), RangeDescriptor.VOTERS_MIN);
+        int present = range.isChanging() ? 0 : range.replicas().size();
+        return staying + free
+                < Math.max(grown(range), Math.min(present, RangeDescriptor.VOTERS_MIN));
     }
 }
