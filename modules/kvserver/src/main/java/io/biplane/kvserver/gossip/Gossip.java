@@ -14,6 +14,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kvserver.gossip.GossipProtocol.Exchange;
@@ -132,7 +133,29 @@ public final class Gossip extends AbstractBehavior<Gossip.Command> {
         Exchange exchange = new Exchange(
                 sender(), known.records(), known.summary(), setup.stores().all());
         draw().forEach(peer -> setup.nodes().send(peer, SERVICE, exchange));
+        strangers()
+                .forEach(address -> setup.services().transport().send(address, SERVICE, exchange));
         return this;
+    }
+
+    /**
+     * Addresses of the start at which no node is known, while most nodes are not connected: they
+     * may all have moved. Source: CockroachDB {@code gossip.bootstrap}, while gossip is stalled.
+     */
+    private List<String> strangers() {
+        AddressBook nodes = setup.nodes();
+        List<String> strangers = setup.join().stream()
+                .filter(address -> nodes.nodeAt(address).isEmpty())
+                .toList();
+        return strangers.isEmpty() || isWithMost() ? List.of() : strangers;
+    }
+
+    private boolean isWithMost() {
+        List<NodeId> peers = setup.nodes().peers();
+        long connected = peers.stream()
+                .filter(peer -> setup.nodes().isConnected(peer, setup.services().transport()))
+                .count();
+        return 2 * (connected + 1) > peers.size() + 1;
     }
 
     private Behavior<Command> onChanged(Changed changed) {

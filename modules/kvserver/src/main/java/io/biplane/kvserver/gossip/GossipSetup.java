@@ -10,10 +10,13 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.NodeLiveness;
 
+import java.util.List;
+
 /**
  * What a node's gossip works with.
  *
  * @param nodes read and written
+ * @param join addresses that the process was started with
  * @param liveness read; what is heard goes to {@code listener}
  * @param stores read and written
  * @param clock the node's
@@ -22,6 +25,7 @@ import io.biplane.kvserver.liveness.NodeLiveness;
  */
 public record GossipSetup(
         AddressBook nodes,
+        List<String> join,
         NodeView<LivenessView> liveness,
         StoreCapacities stores,
         HybridClock clock,

@@ -90,7 +90,13 @@ public final class KvNode {
         views.liveness().onChange(view -> nodes.remove(view.decommissioned()));
         ActorRef<Gossip.Command> gossip = context.spawn(
                 Gossip.create(new GossipSetup(
-                        nodes, views.liveness(), views.stores(), clock, services, nodeLiveness)),
+                        nodes,
+                        config.cluster().join(),
+                        views.liveness(),
+                        views.stores(),
+                        clock,
+                        services,
+                        nodeLiveness)),
                 "gossip");
         views.support().onChange(view -> config.observer().supports(config.self(), view, clock));
         ActorRef<StoreLiveness.Command> storeLiveness = context.spawn(

@@ -43,15 +43,21 @@ public record KvNodeConfig(
      * @param nodes those it knows of, itself included
      * @param plan how the cluster began; {@link BootstrapPlan#NONE} for a node that joined it later
      * @param meta where range addressing is, as far as known
+     * @param join addresses of other nodes that the process was started with
      */
-    public record Cluster(List<NodeDescriptor> nodes, BootstrapPlan plan, RangeDescriptor meta) {
+    public record Cluster(
+            List<NodeDescriptor> nodes,
+            BootstrapPlan plan,
+            RangeDescriptor meta,
+            List<String> join) {
         public Cluster {
             nodes = List.copyOf(nodes);
+            join = List.copyOf(join);
         }
 
         /** Of a node that is there from the beginning. */
         public Cluster(List<NodeDescriptor> nodes, BootstrapPlan plan) {
-            this(nodes, plan, plan.rangeOf(Keyspace.META.start()));
+            this(nodes, plan, plan.rangeOf(Keyspace.META.start()), List.of());
         }
     }
 

@@ -188,8 +188,8 @@ final class EdgeCluster implements AutoCloseable {
         ActorRef<NodeLiveness.Command> livenessActor =
                 context.spawn(NodeLiveness.create(setup, own, version), "liveness");
         context.spawn(
-                Gossip.create(
-                        new GossipSetup(book, liveness, stores, clock, services, livenessActor)),
+                Gossip.create(new GossipSetup(
+                        book, List.of(), liveness, stores, clock, services, livenessActor)),
                 "gossip");
         context.spawn(
                 StoreLiveness.create(new StoreLivenessSetup(setup, version, support)),

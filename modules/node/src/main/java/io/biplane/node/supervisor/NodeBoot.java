@@ -28,8 +28,14 @@ import java.util.TreeSet;
  * @param origin where the node comes from
  * @param locality where it stands
  * @param binary version of the program
+ * @param join addresses of the machines on which the other nodes lie now, as {@code --join}
  */
-public record NodeBoot(Origin origin, Locality locality, ClusterVersion binary, Kv kv) {
+public record NodeBoot(
+        Origin origin, Locality locality, ClusterVersion binary, List<String> join, Kv kv) {
+    public NodeBoot {
+        join = List.copyOf(join);
+    }
+
     /** Where a node comes from. */
     public sealed interface Origin {}
 

@@ -192,7 +192,7 @@ final class NodeParts {
     private KvNodeConfig kvConfig() {
         return new KvNodeConfig(
                 ids,
-                new KvNodeConfig.Cluster(seat.nodes(), boot.plan(), seat.meta()),
+                new KvNodeConfig.Cluster(seat.nodes(), boot.plan(), seat.meta(), boot.join()),
                 boot.kv().settings(),
                 memory.version(),
                 this::openEngine,

@@ -282,6 +282,7 @@ final class BootstrapLayout {
                 origin,
                 Locality.of(place.region(), place.zone()),
                 node.binary(),
+                node.otherAddresses(),
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),
