@@ -16,7 +16,6 @@ import io.biplane.kv.server.ServiceMode;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.bootstrap.SpanConfigs;
-import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.supervisor.NodeBoot;
@@ -271,26 +270,25 @@ final class BootstrapLayout {
                 canonical(configuredSettings(config)));
     }
 
-    static NodeBoot boot(
-            ClusterConfig config,
-            BootstrapPlan plan,
-            NodeBoot.Origin origin,
-            SimNode node,
-            ReplicaObserver observer) {
+    static NodeBoot boot(SimCluster cluster, NodeBoot.Origin origin, SimNode node) {
+        ClusterConfig config = cluster.config();
         NodeConfig place = node.config();
         return new NodeBoot(
                 origin,
                 Locality.of(place.region(), place.zone()),
                 node.binary(),
-                node.otherAddresses(),
+                cluster.nodes().stream()
+                        .filter(other -> other != node)
+                        .map(SimNode::name)
+                        .toList(),
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),
                         ReplicaSettings.of(
                                 config.storage().kv(),
                                 KvCostModel.defaults(),
-                                SpanConfigs.of(plan)),
-                        observer,
+                                SpanConfigs.of(cluster.plan())),
+                        cluster.invariants(),
                         config.storage().loading()));
     }
 

@@ -488,8 +488,7 @@ public final class SimCluster {
         return node.host()
                 .boot(
                         services -> SystemClusterSupervisor.create(
-                                BootstrapLayout.boot(config, plan, origin(node), node, invariants),
-                                services),
+                                BootstrapLayout.boot(this, origin(node), node), services),
                         AKKA);
     }
 }

@@ -86,14 +86,6 @@ public final class SimNode {
         return host.name();
     }
 
-    /** Of the machines that are not spare, but for this one; by number. */
-    List<String> otherAddresses() {
-        return cluster.nodes().stream()
-                .filter(node -> node != this)
-                .map(SimNode::name)
-                .toList();
-    }
-
     /**
      * Gives the machine an empty disk. The node that lay on the old one is gone for good; the next
      * process here joins as a new one.
