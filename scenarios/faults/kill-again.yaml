@@ -15,7 +15,7 @@ clusters:
 load:
   kv: { workload: kv, clients: 9, rate: 40/s, read_percent: 50, keys: 20, timeout: 30s }
 
-budget: { max_unavailable: 1, quiet: [[10s, 18s]] }
+budget: { max_unavailable: 1, quiet: [[10s, 20s]] }
 
 timeline:
   - { every: 1s..2s, between: [2s, 10s], id: dies, kill: any_node, for: 200ms..1s }
