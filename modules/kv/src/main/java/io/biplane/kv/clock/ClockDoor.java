@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * have no effect.
  */
 public final class ClockDoor {
+    /** How a {@link #refusal} begins. */
+    public static final String TOO_FAR_AHEAD = "remote wall time is too far ahead";
+
     private final HybridClock clock;
     private final Consumer<StateChange> trace;
     private final String name;
@@ -54,7 +57,7 @@ public final class ClockDoor {
 
     /** What the sender of a refused timestamp is told. The text is the modelled system's. */
     public String refusal(Timestamp received) {
-        return "remote wall time is too far ahead ("
-                + ClockText.duration(clock.aheadNanos(received)) + ") to be trustworthy";
+        return TOO_FAR_AHEAD + " (" + ClockText.duration(clock.aheadNanos(received))
+                + ") to be trustworthy";
     }
 }

@@ -96,7 +96,8 @@ public final class Explainer {
                         silence.fromNanos(),
                         silence.untilNanos(),
                         neighbours.behind(
-                                withRefusals(why(load, silence), ofLoad, silence),
+                                reasons.withClocks(
+                                        withRefusals(why(load, silence), ofLoad, silence), load),
                                 load,
                                 silence.fromNanos(),
                                 silence.untilNanos())))));

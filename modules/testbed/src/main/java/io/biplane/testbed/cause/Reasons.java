@@ -10,7 +10,6 @@ import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.OperationPath.Holder;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
-import io.biplane.testbed.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds why an operation took long, link by link: from what it waited for to the range or machine,
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 public final class Reasons {
     /** Shorter operations need no reason. Our choice. */
-    private static final long SLOW_NANOS = 20_000_000L;
+    static final long SLOW_NANOS = 20_000_000L;
     /** What else is told of an operation, or of an outage, when one cause was over. Our choice. */
     static final long TOLD_NANOS_MIN = 1_000_000_000L;
     /**
@@ -40,6 +40,7 @@ public final class Reasons {
     private final Troubles troubles;
     private final LeaseReasons leases;
     private final MachineReasons machines;
+    private final RefusalReasons refusals;
 
     /** Reasons in one run. */
     public Reasons(Troubles troubles, long endNanos) {
@@ -50,6 +51,7 @@ public final class Reasons {
         this.troubles = troubles;
         this.leases = leases;
         this.machines = new MachineReasons(troubles);
+        this.refusals = new RefusalReasons(troubles, leases, machines);
     }
 
     /** Why an operation took as long as it did; empty when it was not slow or nothing is known. */
@@ -261,8 +263,8 @@ public final class Reasons {
             case CONNECT -> connect(step);
             case QUORUM -> machines.quorum(step);
             case LATCH -> latch(step);
-            case REFUSED -> refused(step);
-            case LEASE -> onItsWay(step);
+            case REFUSED -> refusals.refused(step);
+            case LEASE -> refusals.onItsWay(step);
             case THINK ->
                 one(step, Kind.BACKLOG, "its client thought between statements ('think')");
             case QUEUE, MORE -> one(step, Kind.BACKLOG, "its client was busy");
@@ -284,6 +286,15 @@ public final class Reasons {
 
     RunFacts facts() {
         return troubles.facts();
+    }
+
+    /** A chain, and behind its refusals for a timestamp the steps that had set the clocks. */
+    List<Cause> withClocks(List<Cause> chain, String load) {
+        return chain.stream()
+                .flatMap(
+                        cause -> Stream.concat(Stream.of(cause), refusals.wrongClocks(load, cause)))
+                .distinct()
+                .toList();
     }
 
     /** The statements of the timeline with which a load's clients began to be refused. */
@@ -354,7 +365,17 @@ public final class Reasons {
         downs.stream()
                 .max(Comparator.comparingLong(Trouble::fromNanos))
                 .ifPresent(last -> chain.addAll(troubles.withStep(last.host(), last)));
-        return chain;
+        return chain.size() == 1 ? Chains.inTurn(chain, unanswering(load, from)) : chain;
+    }
+
+    /** The node that was marked down last ran, and did not answer its checks. */
+    private List<Cause> unanswering(String load, long markedNanos) {
+        return troubles.facts()
+                .lastMarkedDown(load, markedNanos)
+                .flatMap(node ->
+                        troubles.facts().condition(node, markedNanos, markedNanos, Kind.PAUSE))
+                .map(still -> troubles.withStep(still.host(), still))
+                .orElse(List.of());
     }
 
     /** A node that runs is not ready while its liveness record has run out. */
@@ -396,45 +417,6 @@ public final class Reasons {
                 step.isOwn(),
                 List.of())));
         return chain;
-    }
-
-    /** Or nobody had it, for a part of the wait that is worth telling. */
-    private List<Cause> onItsWay(Step step) {
-        return leases.longestGap(List.of(step.about()), step.fromNanos(), step.untilNanos())
-                .filter(gap ->
-                        gap.nanosWithin(step.fromNanos(), step.untilNanos()) >= TOLD_NANOS_MIN)
-                .map(leases::of)
-                .orElseGet(() ->
-                        one(step, Kind.LEASE, "the lease of " + step.about() + " was on its way"));
-    }
-
-    /** Replicas are asked in vain for as long as the one that may serve does not answer. */
-    private List<Cause> refused(Step step) {
-        return troubles.segment(Lane.Kind.LEASE, step.about(), step.fromNanos())
-                .flatMap(lease -> machines.untrusted(step, lease).or(() -> unheard(step, lease)))
-                .orElseGet(() -> onItsWay(step));
-    }
-
-    /** A holder that keeps its lease all the time, or loses it while it is cut off. */
-    private Optional<List<Cause>> unheard(Step step, Lane.Segment lease) {
-        String holder = lease.value();
-        Optional<Losses.Stretch> lost = troubles.loss(holder, step.fromNanos(), step.untilNanos());
-        long last = step.untilNanos() - 1;
-        boolean keepsIt = troubles.holder(Lane.Kind.LEASE, step.about(), last).isPresent()
-                && troubles.segments(Lane.Kind.LEASE, step.about(), step.fromNanos(), last)
-                        .allMatch(segment -> segment.value().equals(holder));
-        // One that has just been given the lease refuses until it has applied that.
-        boolean isNew = lost.isEmpty() && step.fromNanos() - lease.fromNanos() < SLOW_NANOS;
-        if (isNew || !keepsIt && lost.filter(troubles::isCut).isEmpty()) {
-            return Optional.empty();
-        }
-        List<Cause> chain = new ArrayList<>(one(
-                step,
-                Kind.NETWORK,
-                holder + ", which held the lease of " + step.about()
-                        + ", did not answer, and others refused the requests"));
-        lost.ifPresent(stretch -> chain.addAll(machines.lostBetween(stretch, holder)));
-        return Optional.of(chain);
     }
 
     /** A leaseholder that does not lead hands its writes to who does. */
@@ -482,7 +464,7 @@ public final class Reasons {
         return chain;
     }
 
-    private static List<Cause> one(Step step, Kind kind, String text) {
+    static List<Cause> one(Step step, Kind kind, String text) {
         return List.of(new Cause(kind, step.fromNanos(), text));
     }
 }

@@ -31,6 +31,9 @@ final class PathReader {
     /** Before it the client was busy with something else. */
     private final long sentAtNanos;
 
+    /** Who asks a replica before the path shows any question: it may begin amid a request. */
+    private final String firstAsker;
+
     private final List<Step> steps = new ArrayList<>();
     private final TreeSet<Long> strandedSinceNanos = new TreeSet<>();
     /** What happens at the place reached; its end is not known yet. */
@@ -41,7 +44,16 @@ final class PathReader {
     private boolean isInFlow;
 
     private PathReader(
-            Step first, String range, long sentAtNanos, UnaryOperator<String> rangeNames) {
+            Step first,
+            List<StageReached> marks,
+            String range,
+            long sentAtNanos,
+            UnaryOperator<String> rangeNames) {
+        this.firstAsker = marks.stream()
+                .filter(mark -> mark.stage() instanceof KvStage)
+                .map(StageReached::host)
+                .findFirst()
+                .orElse("");
         this.origin = first.host();
         this.current = first;
         this.range = range;
@@ -53,7 +65,8 @@ final class PathReader {
             PathRecorder.Followed followed, ProcessEnds ends, UnaryOperator<String> rangeNames) {
         long due = followed.operation().dueAtNanos();
         Step queued = new Step(Part.QUEUE, followed.client(), "", due, due, true, List.of());
-        PathReader reader = new PathReader(queued, "", followed.sentAtNanos(), rangeNames);
+        PathReader reader =
+                new PathReader(queued, followed.marks(), "", followed.sentAtNanos(), rangeNames);
         List<Step> steps = reader.steps(
                 followed.marks(),
                 followed.operation().doneAtNanos(),
@@ -227,7 +240,7 @@ final class PathReader {
                 return steps.get(i).host();
             }
         }
-        return "";
+        return firstAsker;
     }
 
     // ------------------------------------------------------------------ latches
@@ -249,7 +262,7 @@ final class PathReader {
             long from = Math.max(marks.get(0).atNanos(), current.fromNanos());
             Step first = new Step(
                     Part.EVALUATE, marks.get(0).host(), range, from, from, true, List.of());
-            PathReader reader = new PathReader(first, range, Long.MIN_VALUE, rangeNames);
+            PathReader reader = new PathReader(first, marks, range, Long.MIN_VALUE, rangeNames);
             holders.add(new Holder(client, reader.steps(marks, until, true, ProcessEnds.NONE)));
         }
         return holders;
