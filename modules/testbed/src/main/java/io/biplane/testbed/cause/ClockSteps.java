@@ -64,7 +64,7 @@ record ClockSteps(List<FaultWindow> steps, long atNanos) {
         return FaultWindows.isInForce(step, atNanos, atNanos) ? step.clockOffsetNanos(atNanos) : 0;
     }
 
-    private static boolean isSlight(long nanos) {
+    static boolean isSlight(long nanos) {
         return Math.abs(nanos) < SLIGHT_NANOS;
     }
 }

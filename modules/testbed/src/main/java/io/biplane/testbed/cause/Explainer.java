@@ -108,9 +108,10 @@ public final class Explainer {
     /** One operation that hangs is the witness, also while all others are refused at once. */
     private List<Cause> withRefusals(
             List<Cause> chain, List<RawSample> ofLoad, Silences.Silence silence) {
-        if (chain.stream()
-                .anyMatch(cause ->
-                        cause.kind() == Cause.Kind.REFUSAL || cause.kind() == Cause.Kind.STEP)) {
+        List<Cause.Kind> kinds = chain.stream().map(Cause::kind).toList();
+        // A wrong clock lets some operations hang, and has others refused.
+        if (kinds.contains(Cause.Kind.REFUSAL)
+                || kinds.contains(Cause.Kind.STEP) && !kinds.contains(Cause.Kind.CLOCK)) {
             return chain;
         }
         Predicate<RawSample> isWithin = sample -> sample.dueAtNanos() >= silence.fromNanos()

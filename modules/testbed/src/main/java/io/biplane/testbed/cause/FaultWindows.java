@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -210,6 +211,21 @@ record FaultWindows(List<FaultWindow> steps) {
     }
 
     /**
+     * The step that has put the clock of one of these machines furthest off, of those that may be
+     * felt in a stretch: a hybrid clock stays ahead behind a step for as long as it was ahead.
+     */
+    Optional<Cause> ofClocks(List<String> hosts, long from, long until) {
+        ToLongFunction<FaultWindow> offNanos =
+                step -> Math.abs(step.clockOffsetNanos(Math.min(until, step.endNanos(until))));
+        return hosts.stream()
+                .flatMap(host -> naming(host, Subject.CLOCK))
+                .filter(step -> !ClockSteps.isSlight(offNanos.applyAsLong(step)))
+                .filter(step -> isInForce(step, from - offNanos.applyAsLong(step), until))
+                .max(Comparator.comparingLong(offNanos).thenComparingLong(FaultWindow::fromNanos))
+                .map(FaultWindows::cause);
+    }
+
+    /**
      * Damage to a disk, or connections that are forgotten, take a moment and are felt later: the
      * last fault of that part of a machine, if it was such a one.
      */
@@ -269,6 +285,14 @@ record FaultWindows(List<FaultWindow> steps) {
                 .filter(step -> !stallsServers(step))
                 .filter(step -> !step.label().contains("replica(") || stallsReplica(step, range))
                 .filter(step -> nanosWithin(step, from, until) >= nanosMin);
+        return longest(stalls, from, until).map(FaultWindows::cause);
+    }
+
+    /** The step that kept an actor stuck for most of a stretch through which a node asks others. */
+    Optional<Cause> stuckSender(String host, long from, long until) {
+        Stream<FaultWindow> stalls = naming(host, Subject.ACTOR)
+                .filter(step -> step.label().endsWith(": kv-server"))
+                .filter(step -> 2 * nanosWithin(step, from, until) > until - from);
         return longest(stalls, from, until).map(FaultWindows::cause);
     }
 

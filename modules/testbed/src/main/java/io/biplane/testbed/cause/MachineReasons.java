@@ -64,7 +64,8 @@ final class MachineReasons {
                 .map(lost -> lostBetween(lost, host))
                 .or(() -> holdingUp(asking, host, step).map(List::of))
                 .or(() -> own.map(lost -> lostBetween(lost, host)))
-                .or(() -> stillDelayed(asking, host, step).map(List::of));
+                .or(() -> stillDelayed(asking, host, step).map(List::of))
+                .or(() -> unsent(step));
         // Others of that machine's messages may be lost, too, and what it worked on wait for them.
         Optional<Losses.Stretch> other = otherLoss(host, step);
         boolean isFelt = slight.filter(found -> isMeasured(step) && found.kind() == usual)
@@ -129,10 +130,19 @@ final class MachineReasons {
                 .map(FaultWindows::cause);
     }
 
-    /** What clients and nodes have sent each other keeps its delay when that is over. */
+    /** A request that has not come to the node which is asked may not have left its own. */
+    private Optional<List<Cause>> unsent(Step step) {
+        Cause held = new Cause(Kind.NETWORK, step.fromNanos(), "they had not left " + step.host());
+        return troubles.timeline()
+                .stuckSender(step.host(), step.fromNanos(), step.untilNanos())
+                .filter(any -> step.part() == Part.ASK)
+                .map(why -> List.of(held, why));
+    }
+
+    /** What machines have sent each other keeps its delay when that is over. */
     private Optional<Cause> stillDelayed(String asking, String host, Step wait) {
         return troubles.timeline()
-                .ofClients(asking, host)
+                .between(wait.part() == Part.ANSWER ? wait.about() : asking, host)
                 .filter(step -> step.action().subject() == FaultWindow.Subject.LATENCY)
                 .filter(step -> Troubles.isEnough(step.action().delayNanos(), wait))
                 .filter(step -> FaultWindows.isInForce(
@@ -316,10 +326,28 @@ final class MachineReasons {
                                         step.untilNanos(),
                                         step.nanos() / 2)
                                 .map(List::of))
+                        .or(() -> refusedAmong(step, others))
                         .orElseGet(() -> others.stream()
                                 .flatMap(node -> troubles.condition(node, step, Kind.DISK).stream())
                                 .flatMap(found -> troubles.withStep(found.host(), found).stream())
                                 .toList()));
+    }
+
+    /** The messages of Raft carry timestamps, too. */
+    private Optional<List<Cause>> refusedAmong(Step step, List<String> followers) {
+        long from = step.fromNanos();
+        long until = step.untilNanos();
+        List<String> refusing = Stream.concat(Stream.of(step.host()), followers.stream())
+                .filter(node -> troubles.facts().hasClockRefusal(node, from, until))
+                .toList();
+        Cause refused = new Cause(
+                Kind.CLOCK,
+                from,
+                "messages between its replicas were refused for their timestamps");
+        return troubles.timeline()
+                .ofClocks(refusing, from, until)
+                .filter(any -> refusing.size() > 1 && refusing.contains(step.host()))
+                .map(why -> List.of(refused, why));
     }
 
     /** What keeps a follower from answering for as long as a write waits. */

@@ -340,7 +340,6 @@ public final class Reasons {
 
     /** Whoever was down last left the load balancer without a node. */
     private List<Cause> unchecked(Trouble without, String load) {
-        String cluster = SimClusters.nameIn(troubles.facts().addressOf(load));
         long from = without.fromNanos();
         List<Cause> chain = new ArrayList<>(List.of(new Cause(
                 without.kind(),
@@ -349,8 +348,7 @@ public final class Reasons {
                         + (without.untilNanos() == Long.MAX_VALUE
                                 ? " on"
                                 : " to " + Troubles.seconds(without.untilNanos())))));
-        List<Trouble> downs = troubles.nodes().stream()
-                .filter(node -> SimClusters.nameIn(node).equals(cluster))
+        List<Trouble> downs = troubles.nodesBeside(troubles.facts().addressOf(load)).stream()
                 .flatMap(node ->
                         troubles
                                 .condition(node, from - CHECKING_NANOS_MAX, from, Kind.SERVICE)

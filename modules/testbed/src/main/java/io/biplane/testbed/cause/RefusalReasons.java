@@ -4,12 +4,10 @@ import static io.biplane.testbed.cause.Reasons.one;
 
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.settings.kv.KvConfig;
-import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath.Step;
 import io.biplane.testbed.path.Losses;
-import io.biplane.testbed.result.FaultWindow.Subject;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
@@ -79,12 +77,10 @@ record RefusalReasons(Troubles troubles, LeaseReasons leases, MachineReasons mac
         }
         long until = refusal.atNanos();
         long from = until - Reasons.TOLD_NANOS_MIN;
-        String cluster = SimClusters.nameIn(troubles.facts().addressOf(load));
-        return troubles.nodes().stream()
-                .filter(node -> SimClusters.nameIn(node).equals(cluster))
+        List<String> refusing = troubles.nodesBeside(troubles.facts().addressOf(load)).stream()
                 .filter(node -> troubles.facts().hasClockRefusal(node, from, until))
-                .flatMap(node ->
-                        troubles.timeline().last(node, from, until, Subject.CLOCK).stream());
+                .toList();
+        return troubles.timeline().ofClocks(refusing, from, until).stream();
     }
 
     /** A holder that keeps its lease all the time, or loses it while it is cut off. */
@@ -100,12 +96,32 @@ record RefusalReasons(Troubles troubles, LeaseReasons leases, MachineReasons mac
         if (isNew || !keepsIt && lost.filter(troubles::isCut).isEmpty()) {
             return Optional.empty();
         }
+        if (lost.isEmpty()) {
+            return Optional.of(passedOver(step, holder));
+        }
         List<Cause> chain = new ArrayList<>(one(
                 step,
                 Kind.NETWORK,
                 holder + ", which held the lease of " + step.about()
                         + ", did not answer, and others refused the requests"));
-        lost.ifPresent(stretch -> chain.addAll(machines.lostBetween(stretch, holder)));
+        chain.addAll(machines.lostBetween(lost.get(), holder));
         return Optional.of(chain);
+    }
+
+    /** Nothing was lost, so the holder may not have been asked, as by one that has just woken. */
+    private List<Cause> passedOver(Step step, String holder) {
+        String asking = step.host();
+        String text = "replicas of " + step.about() + " refused the requests of " + asking
+                + ", while " + holder + " held its lease";
+        return Chains.inTurn(
+                one(step, Kind.NETWORK, text),
+                troubles.facts()
+                        .condition(
+                                asking,
+                                step.fromNanos() - PAUSE_NANOS_MAX,
+                                step.fromNanos(),
+                                Kind.PAUSE)
+                        .map(still -> troubles.withStep(asking, still))
+                        .orElse(List.of()));
     }
 }

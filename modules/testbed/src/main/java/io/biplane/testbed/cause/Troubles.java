@@ -1,6 +1,7 @@
 package io.biplane.testbed.cause;
 
 import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath;
@@ -261,6 +262,13 @@ public record Troubles(
                 .toList();
     }
 
+    /** Those of the cluster that a machine or a virtual cluster belongs to. */
+    List<String> nodesBeside(String name) {
+        return nodes().stream()
+                .filter(node -> SimClusters.nameIn(node).equals(SimClusters.nameIn(name)))
+                .toList();
+    }
+
     /** The voters of a range but one; all other nodes where they are not known. */
     List<String> votersBeside(String node, String range, long at) {
         List<String> known = voters.of(range, at);
@@ -405,6 +413,10 @@ public record Troubles(
                         ? timeline().statement(at, server)
                         : Optional.empty())
                 .or(() -> timeline().bringingAbout(kind, host, at))
+                // A node whose clock is right ends itself if those of most others are not.
+                .or(() -> kind == Kind.CLOCK
+                        ? timeline().ofClocks(nodesBeside(host), at, at)
+                        : Optional.empty())
                 .or(() -> kind == Kind.DISK || kind == Kind.NETWORK
                         ? timeline().lingering(host, FaultWindows.subjects(kind).get(0), at)
                         : Optional.empty())
