@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.process.FreshJvm;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testkit.Golden;
@@ -28,7 +30,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -234,6 +238,54 @@ class SwarmWorkersTest {
                 .isZero();
         assertThat(second.out()).contains("4 of 4 runs");
         assertThat(made).startsWith(4L).doesNotContain(1L);
+    }
+
+    /** The swarm's clock says that its budget ends while the worker makes the second variant. */
+    @Test
+    @Tag("slow")
+    @Timeout(value = WAIT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void what_a_variant_has_broken_at_a_worker_stands_when_the_budget_ends() throws Exception {
+        Path file = Files.writeString(folder.resolve("two.yaml"), """
+                scenario: two
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s, keys: 5 } }
+                warmup: 0s
+                compare: { horizon: [1s, 1h] }
+                expect: { overall: { kv.p99: < 1us } }
+                """);
+        AtomicLong now = new AtomicLong();
+        RunObserver late = new RunObserver() {
+            @Override
+            public void progress(Scenario scenario, long atNanos) {
+                if (atNanos > TimeUnit.SECONDS.toNanos(1)) {
+                    now.set(TimeUnit.HOURS.toNanos(1));
+                }
+            }
+        };
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        Session worker = new Session()
+                .with("BIPLANE_OUT", folder.toString())
+                .with((request, observer) -> real.run(request, late));
+        CompletableFuture<String> address = new CompletableFuture<>();
+        CompletableFuture<Integer> code =
+                address.thenApplyAsync(join -> worker.run("worker", "--join", join, "--jobs=1"));
+        Session swarm = new Session().with("BIPLANE_OUT", folder.toString());
+        swarm.with(() -> {
+            LISTENS.matcher(swarm.err()).results().forEach(told -> address.complete(told.group(1)));
+            return now.get();
+        });
+
+        assertThat(swarm.run(
+                        "swarm",
+                        file.toString(),
+                        "--seeds=1",
+                        "--jobs=0",
+                        "--bind=0",
+                        "--budget=1m"))
+                .as(swarm.out() + swarm.err())
+                .isEqualTo(1);
+        assertThat(swarm.out()).contains("broken   two seed 1  kv.p99 < 1us");
+        assertThat(code.join()).isZero();
     }
 
     @ParameterizedTest

@@ -35,7 +35,8 @@ final class OrderedRuns implements Simulator {
                     environment.engine().get(),
                     isOver,
                     environment.nanos(),
-                    order.seedBudgetNanos());
+                    order.seedBudgetNanos(),
+                    isOver);
             return here.one(new Workers.Job(
                     named.path(),
                     job.seed(),

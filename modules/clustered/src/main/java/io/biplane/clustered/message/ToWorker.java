@@ -56,6 +56,6 @@ public interface ToWorker {
     /** The result of a run has arrived; its worker may forget it. */
     record Kept(String order, int job) implements Sent {}
 
-    /** The swarm is over. */
+    /** The swarm is over. Results are taken until the worker has gone, for a few seconds. */
     record Over(String order) implements Sent {}
 }

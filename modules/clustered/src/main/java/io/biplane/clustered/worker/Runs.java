@@ -44,7 +44,7 @@ final class Runs implements AutoCloseable {
         return Optional.ofNullable(failure.get());
     }
 
-    /** Who is told of each run that is over, by the thread that made it. */
+    /** Who is told of each run that is over or given up, by the thread that made it. */
     synchronized void onMade(Consumer<Spool.Place> told) {
         listener = told;
     }
@@ -69,7 +69,11 @@ final class Runs implements AutoCloseable {
         BooleanSupplier isOver = over::get;
         try {
             if (!isOver.getAsBoolean()) {
-                simulator.run(order, job, isOver).ifPresent(run -> spool.add(place, run));
+                // A swarm that goes on without this worker makes the run to its end.
+                simulator
+                        .run(order, job, isOver)
+                        .filter(run -> !threads.isShutdown())
+                        .ifPresent(run -> spool.add(place, run));
             }
         } catch (RuntimeException failed) {
             failure.compareAndSet(null, failed);
@@ -84,15 +88,29 @@ final class Runs implements AutoCloseable {
             underWay.remove(place);
             told = listener;
         }
-        if (spool.has(place)) {
-            told.accept(place);
-        }
+        told.accept(place);
     }
 
-    /** Gives up all runs. */
+    /** The swarm is over: all runs are given up, and what they have found so far is kept. */
+    void giveUp() {
+        over.set(true);
+    }
+
+    boolean isGivenUp() {
+        return over.get();
+    }
+
+    /** Whether no run of an order is under way, and all its results have arrived. */
+    synchronized boolean isSettled(String order) {
+        return underWay(order).isEmpty()
+                && spool.all().keySet().stream()
+                        .noneMatch(place -> place.order().equals(order));
+    }
+
+    /** Gives up all runs, and keeps nothing of them. */
     @Override
     public void close() {
-        over.set(true);
         threads.shutdown();
+        giveUp();
     }
 }

@@ -14,7 +14,7 @@ public interface Simulator {
      *
      * @param isOver polled; gives the run up
      * @throws RuntimeException when runs of this order cannot be made here
-     * @return its result, not confirmed; empty when it was given up
+     * @return its result, not confirmed; empty when it was given up before anything was broken
      */
     Optional<SwarmRun> run(ToWorker.Order order, ToWorker.Job job, BooleanSupplier isOver);
 }

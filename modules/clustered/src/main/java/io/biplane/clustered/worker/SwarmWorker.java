@@ -70,10 +70,10 @@ public record SwarmWorker(Settings settings, Simulator simulator, Consumer<Strin
         try (SpoolFolder folder = SpoolFolder.claim(settings.spool());
                 Runs runs = new Runs(simulator, new Spool(folder.file()), settings.slots())) {
             Ending ending = Ending.LOST;
-            while (ending == Ending.LOST) {
+            while (ending == Ending.LOST && !runs.isGivenUp()) {
                 ending = takePart(name, runs, isInterrupted);
             }
-            return ending;
+            return ending == Ending.LOST ? Ending.OVER : ending;
         }
     }
 

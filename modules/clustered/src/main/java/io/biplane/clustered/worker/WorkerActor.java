@@ -32,6 +32,8 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
     private static final Duration AGAIN = Duration.ofSeconds(2);
     /** Behind the failure detector's own patience. */
     private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(3);
+    /** For the last results of a swarm that is over. Its coordinator waits a second longer. */
+    private static final Duration LAST_RESULTS_MAX = Duration.ofSeconds(4);
 
     /**
      * What it takes part as.
@@ -54,7 +56,9 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
         /** What was told and not answered is told again. */
         AGAIN,
         /** The coordinator has been unreachable for long enough. */
-        LOST
+        LOST,
+        /** The swarm is over, and what has not arrived by now is not waited for. */
+        OVER
     }
 
     private final Part part;
@@ -98,13 +102,14 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
                 .onMessage(Up.class, up -> onUp())
                 .onMessage(ToWorker.Order.class, this::onOrder)
                 .onMessage(ToWorker.Lease.class, this::onLease)
-                .onMessage(Made.class, made -> tell(made.place()))
+                .onMessage(Made.class, this::onMade)
                 .onMessage(ToWorker.Kept.class, this::onKept)
-                .onMessage(ToWorker.Over.class, over -> end(SwarmWorker.Ending.OVER))
+                .onMessage(ToWorker.Over.class, this::onOver)
                 .onMessage(ToWorker.Refused.class, this::onRefused)
                 .onMessage(Reachability.class, this::onReachability)
                 .onMessageEquals(Timer.AGAIN, this::onAgain)
                 .onMessageEquals(Timer.LOST, this::onLost)
+                .onMessageEquals(Timer.OVER, () -> end(SwarmWorker.Ending.OVER))
                 .build();
     }
 
@@ -144,7 +149,12 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
         return this;
     }
 
-    private Behavior<ToWorker> tell(Spool.Place place) {
+    private Behavior<ToWorker> onMade(Made made) {
+        tell(made.place());
+        return endIfOver();
+    }
+
+    private void tell(Spool.Place place) {
         boolean isIts = order.filter(known -> known.id().equals(place.order())).isPresent();
         if (isIts && runs.spool().has(place)) {
             ResultParts.of(
@@ -154,12 +164,26 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
                             runs.spool().all().get(place))
                     .forEach(coordinator::tell);
         }
-        return this;
     }
 
     private Behavior<ToWorker> onKept(ToWorker.Kept kept) {
         runs.spool().remove(new Spool.Place(kept.order(), kept.job()));
-        return this;
+        return endIfOver();
+    }
+
+    /** A run that is under way may have a broken variant, of which the swarm has to hear. */
+    private Behavior<ToWorker> onOver(ToWorker.Over over) {
+        if (!runs.isGivenUp()) {
+            runs.giveUp();
+            timers.startSingleTimer(Timer.OVER, LAST_RESULTS_MAX);
+        }
+        return endIfOver();
+    }
+
+    private Behavior<ToWorker> endIfOver() {
+        boolean isOver = runs.isGivenUp()
+                && order.map(known -> runs.isSettled(known.id())).orElse(true);
+        return isOver ? end(SwarmWorker.Ending.OVER) : this;
     }
 
     private Behavior<ToWorker> onRefused(ToWorker.Refused refused) {
