@@ -564,6 +564,44 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void the_files_of_a_swarm_tell_its_budget_from_an_interruption() throws IOException {
+        String file = file("tiny.yaml", TINY);
+        AtomicLong now = new AtomicLong();
+        Session late =
+                session(new Session().with(now::get), seed -> now.addAndGet(40_000_000_000L));
+
+        told(late, 0, file, "--seeds=1..3", "--budget=1m", "--repeat=0");
+        assertThat(current().resolve("1-tiny/summary.json"))
+                .content()
+                .containsIgnoringWhitespaces("\"verdict\": \"inconclusive\"");
+        for (String page : List.of("summary.html", "1-tiny/summary.html")) {
+            assertThat(current().resolve(page))
+                    .content()
+                    .contains("; a budget has ended the swarm, 3 were wanted");
+        }
+
+        told(interruptedAt(2), 130, file, "--seeds=1..3");
+        assertThat(current().resolve("1-tiny/summary.json")).content().contains("interrupted");
+        assertThat(current().resolve("summary.html")).content().doesNotContain("a budget has");
+    }
+
+    @Test
+    void the_distributions_of_a_file_know_the_seeds_that_were_vacuous() throws IOException {
+        String idle = file(
+                "idle.yaml",
+                TINY.replace("pause: n1, for: 50ms", "transfer_lease: { range: main.kv, to: n1 }")
+                        .replace("at: 300ms,", "every: 200ms, between: [100ms, 400ms],"));
+
+        told(0, file("tiny.yaml", TINY), idle, "--seeds=1", "--repeat=0");
+
+        assertThat(current().resolve("1-tiny/seeds.tsv")).content().contains("\n1\t\tPASSED\t");
+        assertThat(current().resolve("2-idle/seeds.tsv")).content().contains("\n1\t\tVACUOUS\t");
+        assertThat(current().resolve("2-idle/summary.json"))
+                .content()
+                .containsIgnoringWhitespaces("\"seeds_vacuous\": [1]");
+    }
+
+    @Test
     void what_ran_out_is_made_again_with_the_budget_of_the_next_process() throws IOException {
         String file = file("tiny.yaml", TINY);
         AtomicLong now = new AtomicLong();

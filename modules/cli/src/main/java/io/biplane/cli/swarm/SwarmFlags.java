@@ -2,9 +2,12 @@ package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.report.console.LiveConsole;
+import io.biplane.report.console.SwarmConsole;
 import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 
@@ -276,7 +279,14 @@ final class SwarmFlags {
         return out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")));
     }
 
-    boolean isQuiet() {
-        return quiet;
+    SwarmConsole console(CliEnvironment environment, ConsoleFlags consoleFlags) {
+        boolean isMoving = environment.isTerminal(2) && !environment.isBuildServer() && !quiet;
+        LiveConsole.Options options = new LiveConsole.Options(
+                consoleFlags.style(environment),
+                !quiet,
+                false,
+                false,
+                isMoving ? Optional.of(environment.err()) : Optional.empty());
+        return new SwarmConsole(environment.out(), environment.err(), options);
     }
 }

@@ -12,7 +12,6 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.report.console.Annotations;
-import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.SwarmConsole;
 import io.biplane.report.swarm.SwarmFiles;
 import io.biplane.scenario.language.InvalidScenario;
@@ -101,8 +100,7 @@ final class SwarmRunner {
             journal.begin(plan.order().id(), asked(files, seeds), plan.first(), plan.known());
             begun = Optional.of(folder.path());
             Swarm none = Swarm.before(headers(files, seeds), seeds.text(), wanted);
-            SwarmConsole console =
-                    new SwarmConsole(environment.out(), environment.err(), options());
+            SwarmConsole console = flags.console(environment, consoleFlags);
             console.started(none);
             Cost cost = new Cost();
             Watch watch =
@@ -110,9 +108,10 @@ final class SwarmRunner {
             Leases leases =
                     makeRuns(plan, folder, threads, until - flags.reservedNanos(), cost, watch);
             boolean isCut = environment.nanos().getAsLong() > until - flags.reservedNanos();
+            Swarm.Ending ending = watch.ending();
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
-            Swarm made = new Swarm(none.files(), seeds.text(), wanted, runs, List.of());
+            Swarm made = none.with(runs, ending);
             Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
             List<String> missed = new ArrayList<>(unrun(corpus, runs, plan));
@@ -325,17 +324,6 @@ final class SwarmRunner {
                 + " is used up, and no more runs are made: " + failure);
     }
 
-    private LiveConsole.Options options() {
-        boolean isMoving =
-                environment.isTerminal(2) && !environment.isBuildServer() && !flags.isQuiet();
-        return new LiveConsole.Options(
-                consoleFlags.style(environment),
-                !flags.isQuiet(),
-                false,
-                false,
-                isMoving ? Optional.of(environment.err()) : Optional.empty());
-    }
-
     /** What the files say, with all steps; without what no seed is judged by. */
     private List<Swarm.File> headers(List<ScenarioFile> files, SeedList seeds)
             throws InvalidScenario {
@@ -447,6 +435,16 @@ final class SwarmRunner {
         private boolean isOver() {
             return environment.interruption().isRequested()
                     || environment.nanos().getAsLong() - startedAtNanos > flags.budgetNanos();
+        }
+
+        /** Asked when no more runs are made. */
+        Swarm.Ending ending() {
+            if (runs.size() == confirming.asked().wanted()) {
+                return Swarm.Ending.COMPLETE;
+            }
+            boolean isBudget =
+                    impossible.isEmpty() && !environment.interruption().isRequested();
+            return isBudget ? Swarm.Ending.BUDGET : Swarm.Ending.INTERRUPTED;
         }
 
         void cannotGoOn(Workers.ImpossibleDraw drawn) {

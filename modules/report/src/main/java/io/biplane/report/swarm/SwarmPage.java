@@ -55,7 +55,11 @@ final class SwarmPage {
         html.append("</b> ").append(swarm.share(SwarmRun.Verdict.HELD).count());
         html.append(" of ").append(swarm.runs().size()).append(" runs held");
         if (swarm.runs().size() < swarm.wanted()) {
-            html.append("; ").append(swarm.wanted()).append(" were wanted");
+            html.append(
+                    swarm.ending() == Swarm.Ending.BUDGET
+                            ? "; a budget has ended the swarm, "
+                            : "; ");
+            html.append(swarm.wanted()).append(" were wanted");
         }
         html.append("</p>\n");
         if (!missed.isEmpty()) {

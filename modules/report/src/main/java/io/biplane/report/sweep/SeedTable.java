@@ -36,13 +36,17 @@ final class SeedTable {
         names.forEach(name -> text.append('\t').append(Visible.line(name)));
         text.append('\n');
         for (SeedRun run : sweep.runs()) {
-            run.variants().forEach(variant -> row(text, run.seed(), variant, names));
+            boolean isVacuous = sweep.inSwarm().vacuous().contains(run.seed());
+            for (SeedRun.Variant variant : run.variants()) {
+                String verdict = isVacuous ? "VACUOUS" : variant.ending().name();
+                row(text, run.seed(), variant, verdict, names);
+            }
             for (String stopped : run.stoppedVariants()) {
                 cells(text, run.seed(), Visible.line(stopped), run.ending().name(), "", "");
                 text.append("\t".repeat(names.size())).append('\n');
             }
         }
-        for (long seed : sweep.givenUp()) {
+        for (long seed : sweep.inSwarm().givenUp()) {
             cells(text, seed, "", "RAN_OUT", "", "");
             text.append("\t".repeat(names.size())).append('\n');
         }
@@ -50,12 +54,16 @@ final class SeedTable {
     }
 
     private static void row(
-            StringBuilder text, long seed, SeedRun.Variant variant, Set<String> names) {
+            StringBuilder text,
+            long seed,
+            SeedRun.Variant variant,
+            String verdict,
+            Set<String> names) {
         cells(
                 text,
                 seed,
                 Visible.line(variant.label()),
-                variant.ending().name(),
+                verdict,
                 variant.digest(),
                 String.valueOf(variant.eventCount()));
         Map<String, String> values = new LinkedHashMap<>();

@@ -50,7 +50,8 @@ final class SummaryJson {
         json.writeStringField("scenario", sweep.header().first().heading().title());
         json.writeStringField("seeds", sweep.seeds());
         json.writeNumberField("seeds_finished", sweep.runs().size());
-        seeds("seeds_given_up", sweep.givenUp());
+        seeds("seeds_given_up", sweep.inSwarm().givenUp());
+        seeds("seeds_vacuous", sweep.inSwarm().vacuous());
         json.writeNumberField("seeds_wanted", sweep.seedCount());
         expectations("stops", sweep.stops());
         json.writeArrayFieldStart("variants");

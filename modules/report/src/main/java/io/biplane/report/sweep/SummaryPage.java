@@ -60,11 +60,16 @@ final class SummaryPage {
         html.append("\"><b>").append(ending).append("</b> ");
         html.append(sweep.share(SeedRun.Ending.PASSED).count()).append(" of ");
         html.append(sweep.runs().size()).append(" seeds passed");
-        if (!sweep.givenUp().isEmpty()) {
-            html.append("; a budget has ended ").append(sweep.givenUp().size()).append(" more");
+        int givenUp = sweep.inSwarm().givenUp().size();
+        if (givenUp > 0) {
+            html.append("; a budget has ended ").append(givenUp).append(" more");
         }
         if (sweep.isPartial()) {
-            html.append("; interrupted, ").append(sweep.seedCount()).append(" were wanted");
+            html.append(
+                    sweep.inSwarm().isOutOfBudget()
+                            ? "; a budget has ended the swarm, "
+                            : "; interrupted, ");
+            html.append(sweep.seedCount()).append(" were wanted");
         }
         html.append("</p>\n")
                 .append(beside)

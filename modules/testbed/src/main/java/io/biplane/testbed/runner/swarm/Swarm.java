@@ -29,9 +29,15 @@ import java.util.stream.Stream;
  * @param wanted runs that were asked for
  * @param runs those that began, by file and seed
  * @param canaries runs that had to fail
+ * @param ending why no more runs were made
  */
 public record Swarm(
-        List<File> files, String seeds, int wanted, List<SwarmRun> runs, List<CanaryRun> canaries) {
+        List<File> files,
+        String seeds,
+        int wanted,
+        List<SwarmRun> runs,
+        List<CanaryRun> canaries,
+        Ending ending) {
     /**
      * The worst first: by verdict and what was broken, then those whose clients were not served
      * again, then by how long clients had nothing, then by seed.
@@ -44,6 +50,16 @@ public record Swarm(
             .thenComparingDouble(run -> run.run().map(SeedRun::outageNanos).orElse(0.0))
             .reversed()
             .thenComparingLong(SwarmRun::seed);
+
+    /** Why a swarm has made no more runs. */
+    public enum Ending {
+        /** It has all that were wanted. */
+        COMPLETE,
+        /** Its time is used up, or enough runs are broken in the same way. */
+        BUDGET,
+        /** Its user has ended it, or a seed that draws what cannot happen. */
+        INTERRUPTED
+    }
 
     /**
      * A scenario file.
@@ -97,14 +113,29 @@ public record Swarm(
         canaries = List.copyOf(canaries);
     }
 
+    /** One that nothing has ended before its time. */
+    public Swarm(
+            List<File> files,
+            String seeds,
+            int wanted,
+            List<SwarmRun> runs,
+            List<CanaryRun> canaries) {
+        this(files, seeds, wanted, runs, canaries, Ending.COMPLETE);
+    }
+
     /** One of which no run has begun. */
     public static Swarm before(List<File> files, String seeds, int wanted) {
         return new Swarm(files, seeds, wanted, List.of(), List.of());
     }
 
+    /** The same when its runs are over. */
+    public Swarm with(List<SwarmRun> made, Ending why) {
+        return new Swarm(files, seeds, wanted, made, canaries, why);
+    }
+
     /** The same with runs that had to fail. */
     public Swarm with(List<CanaryRun> planted) {
-        return new Swarm(files, seeds, wanted, runs, planted);
+        return new Swarm(files, seeds, wanted, runs, planted, ending);
     }
 
     /** How many runs were worth that. */
@@ -189,7 +220,8 @@ public record Swarm(
                 seeds,
                 wanted / files.size(),
                 runs.stream().filter(run -> run.file().equals(file.path())).toList(),
-                List.of());
+                List.of(),
+                ending);
     }
 
     /** Runs that took another course in another process. */
@@ -370,7 +402,15 @@ public record Swarm(
                 .filter(run -> run.run().isEmpty())
                 .map(SwarmRun::seed)
                 .toList();
+        List<Long> vacuous = only(file).runs.stream()
+                .filter(run -> run.verdict() == SwarmRun.Verdict.VACUOUS)
+                .map(SwarmRun::seed)
+                .toList();
         return new Sweep(
-                file.header(), seeds, wanted / files.size(), seedRuns(file), flags, givenUp);
+                file.header(),
+                seeds,
+                wanted / files.size(),
+                seedRuns(file),
+                new Sweep.InSwarm(flags, givenUp, vacuous, ending == Ending.BUDGET));
     }
 }

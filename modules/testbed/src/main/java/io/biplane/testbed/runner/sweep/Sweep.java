@@ -20,16 +20,10 @@ import java.util.stream.Collectors;
  * @param seedCount how many that are
  * @param runs what came to its end, ascending by seed; fewer than {@code seedCount} when the user
  *     interrupted, or runs were given up
- * @param flags by seed, what its run has beside those of the header
- * @param givenUp seeds whose runs a budget of real time has ended, ascending
+ * @param inSwarm what only a swarm knows of its seeds
  */
 public record Sweep(
-        RunHeader header,
-        String seeds,
-        int seedCount,
-        List<SeedRun> runs,
-        Map<Long, List<String>> flags,
-        List<Long> givenUp) {
+        RunHeader header, String seeds, int seedCount, List<SeedRun> runs, InSwarm inSwarm) {
     /**
      * The worst first: by how it ended and what was broken, then by how long its clients had
      * nothing, then by seed.
@@ -43,37 +37,59 @@ public record Sweep(
             .thenComparing(SeedRun::outageNanos, Comparator.reverseOrder())
             .thenComparingLong(SeedRun::seed);
 
+    /**
+     * What a swarm adds.
+     *
+     * @param flags by seed, what its run has beside those of the header
+     * @param givenUp seeds whose runs a budget of real time has ended, ascending
+     * @param vacuous seeds whose runs have tried nothing, ascending
+     * @param isOutOfBudget whether seeds that are missing are so for a budget of the swarm
+     */
+    public record InSwarm(
+            Map<Long, List<String>> flags,
+            List<Long> givenUp,
+            List<Long> vacuous,
+            boolean isOutOfBudget) {
+        static final InSwarm NONE = new InSwarm(new TreeMap<>(), List.of(), List.of(), false);
+
+        public InSwarm {
+            flags = Collections.unmodifiableMap(new TreeMap<>(flags));
+            givenUp = List.copyOf(givenUp);
+            vacuous = List.copyOf(vacuous);
+        }
+    }
+
     public Sweep {
         runs = runs.stream().sorted(Comparator.comparingLong(SeedRun::seed)).toList();
-        flags = Collections.unmodifiableMap(new TreeMap<>(flags));
-        givenUp = List.copyOf(givenUp);
     }
 
     /** Of runs that their seeds alone tell apart. */
     public Sweep(RunHeader header, String seeds, int seedCount, List<SeedRun> runs) {
-        this(header, seeds, seedCount, runs, new TreeMap<>(), List.of());
+        this(header, seeds, seedCount, runs, InSwarm.NONE);
     }
 
     /** A seed's own flags, each behind a space. */
     public String flagsOf(long seed) {
-        return flags.getOrDefault(seed, List.of()).stream()
+        return inSwarm.flags().getOrDefault(seed, List.of()).stream()
                 .map(flag -> " " + flag)
                 .collect(Collectors.joining());
     }
 
     /** Whether seeds are missing that were not given up. */
     public boolean isPartial() {
-        return runs.size() + givenUp.size() < seedCount;
+        return runs.size() + inSwarm.givenUp().size() < seedCount;
     }
 
     /**
      * How it ended, in capitals: as its worst run, or {@code INTERRUPTED} if seeds are missing and
-     * none of the others has failed. It has not passed if a run was given up.
+     * none of the others has failed. It has not passed if a budget has ended a run, or kept one
+     * from beginning.
      */
     public String verdict() {
+        boolean isInterrupted = isPartial() && !inSwarm.isOutOfBudget();
         return worst().map(SeedRun::ending)
-                .filter(ending -> !isPartial() || ending.compareTo(SeedRun.Ending.FAILED) >= 0)
-                .map(ending -> ending == SeedRun.Ending.PASSED && !givenUp.isEmpty()
+                .filter(ending -> !isInterrupted || ending.compareTo(SeedRun.Ending.FAILED) >= 0)
+                .map(ending -> ending == SeedRun.Ending.PASSED && runs.size() < seedCount
                         ? SeedRun.Ending.INCONCLUSIVE
                         : ending)
                 .map(SeedRun.Ending::name)
