@@ -444,6 +444,13 @@ class SwarmMishapsTest {
                         line -> assertThat(line).contains("two.yaml"));
     }
 
+    @Test
+    @Tag("slow")
+    void a_swarm_of_few_runs_makes_one_again() throws IOException {
+        assertThat(told(0, file("tiny.yaml", TINY), "--seeds=1..2"))
+                .containsPattern("same in another process +1 of 1");
+    }
+
     /** The files change while it runs, so that no other process is started. */
     @Test
     void files_of_one_name_are_told_apart_and_one_that_has_changed_is_no_divergence()

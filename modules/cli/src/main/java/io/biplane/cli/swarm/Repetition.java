@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Makes some runs of a swarm again, in another virtual machine and in the opposite order: a
@@ -35,16 +36,8 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
      */
     List<SwarmRun> of(List<SwarmRun> runs, Path folder, int threadCount, PrintStream err)
             throws IOException {
-        Map<Integer, SwarmRun> chosen = new TreeMap<>(Collections.reverseOrder());
         Map<String, Integer> numbers = orders.numbers();
-        for (SwarmRun run : runs) {
-            int number = numbers.get(Orders.name(run.file(), run.seed()));
-            boolean isWhole = run.verdict() != Verdict.BROKEN && run.run().isPresent();
-            boolean hasDiverged = run.confirmation() == Confirmation.DIFFERENT;
-            if (isWhole && !hasDiverged && orders.isLastOf(every, number)) {
-                chosen.put(number, run);
-            }
-        }
+        Map<Integer, SwarmRun> chosen = chosen(runs, numbers);
         if (chosen.isEmpty()) {
             return runs;
         }
@@ -73,6 +66,24 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
                             : run;
                 })
                 .toList();
+    }
+
+    /** By number, the last first. One at least, unless another process has had one anyway. */
+    private Map<Integer, SwarmRun> chosen(List<SwarmRun> runs, Map<String, Integer> numbers) {
+        Predicate<SwarmRun> isTold = run ->
+                run.verdict() == Verdict.BROKEN || run.confirmation() == Confirmation.DIFFERENT;
+        TreeMap<Integer, SwarmRun> chosen = new TreeMap<>(Collections.reverseOrder());
+        runs.stream()
+                .filter(run -> run.run().isPresent() && !isTold.test(run))
+                .forEach(run -> chosen.put(numbers.get(Orders.name(run.file(), run.seed())), run));
+        Predicate<Integer> isDue = number -> orders.isLastOf(every, number);
+        if (!chosen.isEmpty()
+                && chosen.keySet().stream().noneMatch(isDue)
+                && runs.stream().noneMatch(isTold)) {
+            return chosen.headMap(chosen.firstKey(), true);
+        }
+        chosen.keySet().removeIf(isDue.negate());
+        return chosen;
     }
 
     /** How many runs were to be made again, and were not. */
