@@ -538,6 +538,18 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_swarm_has_told_its_folder_before_its_first_run() throws IOException {
+        Session session = new Session();
+        List<String> before = new ArrayList<>();
+        session(session, seed -> before.add(session.out()));
+
+        told(session, 0, file("tiny.yaml", TINY), "--seeds=1", "--repeat=0", "-q");
+
+        assertThat(before.get(0))
+                .contains("folder " + current().resolveSibling(Files.readSymbolicLink(current())));
+    }
+
+    @Test
     void a_step_that_fired_with_no_seed_is_named_without_a_gate() throws IOException {
         String file = file("waits.yaml", """
                 scenario: waits

@@ -101,7 +101,7 @@ final class SwarmRunner {
             begun = Optional.of(folder.path());
             Swarm none = Swarm.before(headers(files, seeds), seeds.text(), wanted);
             SwarmConsole console = flags.console(environment, consoleFlags);
-            console.started(none);
+            console.started(none, folder.path().toString());
             Cost cost = new Cost();
             Watch watch =
                     new Watch(confirming(none, plan, folder, until), journal, console, startedAt);

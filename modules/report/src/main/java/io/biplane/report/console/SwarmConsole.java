@@ -38,11 +38,12 @@ public final class SwarmConsole {
         this.options = options;
     }
 
-    /** Says what is about to run. */
-    public void started(Swarm swarm) {
+    /** Says what is about to run, and where a swarm that is killed has left its results. */
+    public void started(Swarm swarm, String folder) {
         line("swarm  " + swarm.files().size() + (swarm.files().size() == 1 ? " file" : " files")
                 + "  seeds " + swarm.seeds() + "  " + swarm.wanted() + " runs  build "
                 + swarm.files().get(0).header().buildId());
+        line(options.style().plain("folder " + folder));
     }
 
     /** A run is over. */
