@@ -549,6 +549,21 @@ class SwarmMishapsTest {
                 .contains("folder " + current().resolveSibling(Files.readSymbolicLink(current())));
     }
 
+    /** Results name their file, also in each check: another process has to come to the same. */
+    @Test
+    @Tag("slow")
+    void a_swarm_goes_on_with_its_file_under_another_path() throws IOException {
+        told(interruptedAt(2), 130, file("a \"b\"/tiny.yaml", TINY), "--seeds=1..2");
+        String resume = "--resume=" + current().toRealPath();
+        told(2, file("other.yaml", TINY), "--seeds=1..2", resume);
+        List<Long> made = new ArrayList<>();
+        Session moved = session(new Session(), made::add);
+
+        assertThat(told(moved, 0, file("tiny.yaml", TINY), "--seeds=1..2", "--repeat=1", resume))
+                .containsPattern("same in another process +2 of 2");
+        assertThat(made).containsExactly(2L);
+    }
+
     @Test
     void a_step_that_fired_with_no_seed_is_named_without_a_gate() throws IOException {
         String file = file("waits.yaml", """

@@ -10,6 +10,7 @@ import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +38,17 @@ record Journal(Path path) {
 
     /** Behind the id: a run's number, and the seeds that draw it. */
     private static final Pattern FIRST = Pattern.compile(" (\\d+)((?:,\\d+)*)");
+
+    /** The end of its first line: the swarm's files, as its runs name them. */
+    record Named(List<String> paths) {}
+
+    /** A file as JSON has it in a run, and in each place of a check or bound. */
+    record Naming(String file) {
+        String field() {
+            String json = Json.write(this);
+            return json.substring(1, json.length() - 1);
+        }
+    }
 
     /** The one of a folder. */
     static Journal in(Path folder) {
@@ -61,15 +74,22 @@ record Journal(Path path) {
      * @param first by number, the draws of the runs that go first: the corpus may be another when
      *     the swarm goes on
      * @param asked the swarm in words, for whoever comes back with another
+     * @param paths of its files
      */
-    void begin(String id, String asked, Map<Integer, List<Long>> first, List<SwarmRun> known)
+    void begin(
+            String id,
+            String asked,
+            List<String> paths,
+            Map<Integer, List<Long>> first,
+            List<SwarmRun> known)
             throws IOException {
         StringBuilder text = new StringBuilder(id);
         first.forEach((number, draws) -> {
             text.append(' ').append(number);
             draws.forEach(seed -> text.append(',').append(seed));
         });
-        text.append('\t').append(Visible.line(asked)).append('\n');
+        text.append('\t').append(Visible.line(asked));
+        text.append('\t').append(Json.write(new Named(paths))).append('\n');
         known.forEach(run -> text.append(Json.write(run)).append('\n'));
         WholeFile.write(path, text);
     }
@@ -97,14 +117,15 @@ record Journal(Path path) {
     /**
      * Its runs, each as its last line has it. What it has no result of is made again: a line that
      * is damaged or was not written to its end, and a run whose budget ended, which may be another
-     * now.
+     * now. They name their files as the swarm does now.
      *
-     * @param id that it has to have
+     * @param idAt the id that it has to have, by the paths of its files
      * @param asked as for {@link #begin}
-     * @param names of the swarm's runs
+     * @param orders the swarm's runs
      * @param tell takes a word on each damaged line
      */
-    List<SwarmRun> read(String id, String asked, Set<String> names, Consumer<String> tell)
+    List<SwarmRun> read(
+            Function<List<String>, String> idAt, String asked, Orders orders, Consumer<String> tell)
             throws IOException {
         if (!Files.isDirectory(path.getParent())) {
             throw CommandFailure.usage("--resume: there is no folder " + path.getParent());
@@ -116,16 +137,23 @@ record Journal(Path path) {
                             + " A store's 'current' follows every command; its swarms lie in its folder 'swarm'");
         }
         List<String> lines = Json.wholeLines(path);
-        String[] head = lines.isEmpty() ? new String[] {""} : lines.get(0).split("\t", 2);
-        if (!head[0].split(" ")[0].equals(id)) {
+        String[] head = lines.isEmpty() ? new String[] {""} : lines.get(0).split("\t", 3);
+        List<String> now = orders.paths();
+        List<String> then = Json.readIfWhole(head[head.length - 1], Named.class)
+                .map(Named::paths)
+                .filter(paths -> fileNames(paths).equals(fileNames(now)))
+                .orElse(now);
+        if (!head[0].split(" ")[0].equals(idAt.apply(then))) {
             throw CommandFailure.usage("--resume: " + path.getParent()
                     + " is a swarm of other files, flags, seeds or another build"
                     + (head.length < 2 ? ";" : difference(head[1], asked) + ", or")
                     + " start a new one without --resume");
         }
+        Set<String> names = orders.numbers().keySet();
         Map<String, SwarmRun> runs = new LinkedHashMap<>();
         for (int i = 1; i < lines.size(); i++) {
-            Optional<SwarmRun> read = Json.readIfWhole(lines.get(i), SwarmRun.class)
+            Optional<SwarmRun> read = Json.readIfWhole(
+                            renamed(lines.get(i), then, now), SwarmRun.class)
                     .filter(run -> names.contains(Orders.name(run.file(), run.seed())));
             if (read.isEmpty()) {
                 tell.accept(path + ":" + (i + 1) + " is damaged; its run is made again");
@@ -136,10 +164,26 @@ record Journal(Path path) {
         return List.copyOf(runs.values());
     }
 
+    /** A scenario is called after its file, so only the way to that may be another. */
+    private static List<String> fileNames(List<String> paths) {
+        return paths.stream().map(path -> new File(path).getName()).toList();
+    }
+
+    /** A run is of one file. */
+    private static String renamed(String line, List<String> then, List<String> now) {
+        for (int i = 0; i < then.size(); i++) {
+            String field = new Naming(then.get(i)).field();
+            if (line.contains(field)) {
+                return line.replace(field, new Naming(now.get(i)).field());
+            }
+        }
+        return line;
+    }
+
     private static String difference(String then, String now) {
         return then.equals(Visible.line(now))
                 ? ": the text of a file has changed. Undo that"
-                : ". It was " + then + "; give it so, to the letter";
+                : ". It was " + then + "; give it so, its flags to the letter";
     }
 
     /** What it was begun with, once it has been {@link #read}. */

@@ -39,6 +39,10 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         return files.get(number % files.size());
     }
 
+    ScenarioFile fileOf(SwarmRun run) {
+        return files.get(paths().indexOf(run.file()));
+    }
+
     long seed(int number) {
         return seeds.get(number / files.size());
     }
@@ -53,7 +57,8 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
     }
 
     /**
-     * What the swarm is; its id is of everything that says what a run comes to.
+     * What the swarm is; its id is of everything that says what a run comes to, and of the paths
+     * that results name.
      *
      * @param explores whether later runs depend on earlier ones
      */
@@ -61,19 +66,29 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         List<ToWorker.File> texts = files.stream()
                 .map(file -> new ToWorker.File(file.file(), file.text()))
                 .toList();
-        MessageDigest digest = sha();
-        add(digest, build);
-        add(digest, explores ? "explores" : "");
-        flags.forEach(flag -> add(digest, flag));
-        texts.forEach(file -> add(digest, file.path() + "\n" + file.text()));
-        for (int number = 0; number < count(); number++) {
-            add(digest, name(number));
-        }
-        String id = HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
+        String id = id(build, flags, explores, paths());
         List<String> all = new ArrayList<>(flags);
         // What is drawn when a file is read, as it was here.
         all.addAll(List.of("--seed", String.valueOf(files.get(0).seed())));
         return new ToWorker.Order(id, texts, all, seedBudgetNanos);
+    }
+
+    /** The id that the swarm has with its files at these paths, one for each. */
+    String id(String build, List<String> flags, boolean explores, List<String> paths) {
+        MessageDigest digest = sha();
+        add(digest, build);
+        add(digest, explores ? "explores" : "");
+        flags.forEach(flag -> add(digest, flag));
+        for (int i = 0; i < files.size(); i++) {
+            add(digest, paths.get(i) + "\n" + files.get(i).text());
+        }
+        seeds.forEach(seed -> paths.forEach(path -> add(digest, name(path, seed))));
+        return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
+    }
+
+    /** Of its files, as the user gave them. */
+    List<String> paths() {
+        return files.stream().map(ScenarioFile::file).toList();
     }
 
     private static void add(MessageDigest digest, String text) {
@@ -135,13 +150,10 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
         }
         SeedRun made = run.run().orElseThrow();
         try {
-            ScenarioFile file = files.stream()
-                    .filter(one -> one.file().equals(run.file()))
-                    .findFirst()
-                    .orElseThrow();
             return made.isStopped()
                     || made.variants().size()
-                            == file.swarming(run.drawsOf())
+                            == fileOf(run)
+                                    .swarming(run.drawsOf())
                                     .scenarios(run.seed())
                                     .size();
         } catch (InvalidScenario drawn) {

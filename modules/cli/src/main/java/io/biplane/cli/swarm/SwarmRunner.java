@@ -97,7 +97,12 @@ final class SwarmRunner {
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
             Journal journal = Journal.in(folder.path());
-            journal.begin(plan.order().id(), asked(files, seeds), plan.first(), plan.known());
+            journal.begin(
+                    plan.order().id(),
+                    asked(files, seeds),
+                    plan.orders().paths(),
+                    plan.first(),
+                    plan.known());
             begun = Optional.of(folder.path());
             Swarm none = Swarm.before(headers(files, seeds), seeds.text(), wanted);
             SwarmConsole console = flags.console(environment, consoleFlags);
@@ -112,7 +117,7 @@ final class SwarmRunner {
             List<SwarmRun> runs = repeated(plan, watch.runs, folder, until, threads);
             journal.addDiverged(runs);
             Swarm made = none.with(runs, ending);
-            Swarm swarm = floors.isPresent() ? made.with(canaries(files).of(made)) : made;
+            Swarm swarm = floors.isPresent() ? made.with(canaries(plan.orders()).of(made)) : made;
             boolean isLate = environment.nanos().getAsLong() > until;
             List<String> missed = new ArrayList<>(unrun(corpus, runs, plan));
             missed.addAll(0, missed(swarm, floors, flags.isGate() ? isLate : isCut, watch));
@@ -230,7 +235,11 @@ final class SwarmRunner {
         Path earlier = flags.resume().get();
         Journal journal = Journal.in(earlier);
         List<SwarmRun> known = journal
-                .read(order.id(), asked(files, seeds), orders.numbers().keySet(), environment::tell)
+                .read(
+                        paths -> orders.id(buildId(), changes.arguments(), flags.explores(), paths),
+                        asked(files, seeds),
+                        orders,
+                        environment::tell)
                 .stream()
                 .filter(orders::isWhole)
                 .toList();
@@ -364,21 +373,13 @@ final class SwarmRunner {
     }
 
     /** Made when all else is over, and whether or not the budget is. */
-    private Canaries canaries(List<ScenarioFile> files) {
+    private Canaries canaries(Orders orders) {
         Workers workers = new Workers(
                 environment.engine().get(),
                 environment.interruption()::isRequested,
                 environment.nanos(),
                 flags.seedBudgetNanos());
-        return new Canaries(
-                workers,
-                run -> job(
-                        files.stream()
-                                .filter(file -> file.file().equals(run.file()))
-                                .findFirst()
-                                .orElseThrow(),
-                        run.seed(),
-                        run.drawsOf()));
+        return new Canaries(workers, run -> job(orders.fileOf(run), run.seed(), run.drawsOf()));
     }
 
     private ExitCode end(
