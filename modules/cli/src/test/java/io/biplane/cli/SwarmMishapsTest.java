@@ -713,6 +713,22 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_gate_is_not_green_over_a_known_failure_that_tries_nothing_now() throws IOException {
+        String file = file("idle.yaml", TINY.replace("at: 300ms", "when: dead(n1)"));
+        String holds = file("tiny.yaml", TINY);
+        String floors =
+                "--seeds=1 --gate --repeat=0 --floor=canary=0 --floor=faults=0 --floor=served=0";
+        List<String> gate = new ArrayList<>(List.of(floors.split(" ")));
+        gate.addAll(List.of(file, holds));
+        told(0, gate.toArray(String[]::new));
+
+        file("store/swarm-corpus.tsv", "1\tx\t" + file);
+        gate.add("--no-explore");
+        assertThat(told(3, gate.toArray(String[]::new)))
+                .contains("corpus: broken before, and undecided now: seed 1 of " + file);
+    }
+
+    @Test
     void draws_that_a_file_no_longer_allows_are_told_and_fail_no_gate() throws IOException {
         String file = file("changed.yaml", TINY.replace("for: 50ms }]", "for: 10ms..1300ms }]"));
         String line = "2\tx\t" + file + "\t5";

@@ -162,10 +162,7 @@ record Corpus(Path path) {
         for (SwarmRun run : runs) {
             Predicate<Entry> isOwn = entry -> entry.flags().equals(flags) && entry.isOf(run);
             List<Entry> own = entries.stream().filter(isOwn).toList();
-            // The action lists seeds in a copy of its corpus, and speaks of them itself.
-            Optional<String> known = own.stream().anyMatch(Entry::isOnlyListed)
-                    ? Optional.empty()
-                    : own.stream().findFirst().map(Entry::words);
+            Optional<String> known = known(own);
             if (run.verdict() == SwarmRun.Verdict.BROKEN) {
                 entries.removeIf(isOwn);
                 entries.add(new Entry(run.seed(), buildId, flags, run.file(), run.drawsOf()));
@@ -193,6 +190,16 @@ record Corpus(Path path) {
             tell.accept("broken before, and neither held nor broken now: " + some(undecided) + ". "
                     + path + " keeps it, and the next swarm runs it with the same draws");
         }
+    }
+
+    /**
+     * The entries of one run in words. The action lists seeds in a copy of its corpus, and speaks
+     * of them itself.
+     */
+    private static Optional<String> known(List<Entry> own) {
+        return own.stream().anyMatch(Entry::isOnlyListed)
+                ? Optional.empty()
+                : own.stream().findFirst().map(Entry::words);
     }
 
     private static String some(List<String> seeds) {
@@ -294,23 +301,47 @@ record Corpus(Path path) {
     }
 
     /**
-     * What a gate has missed: failures of its files and flags whose seeds have run with other
-     * draws, as when a seed has two, or one was found while a swarm waited to be resumed.
+     * What a gate has missed of the failures of its files and flags.
+     *
+     * @param explores whether seeds may have the draws of others
      */
-    List<String> missedBy(List<SwarmRun> runs, Orders orders, List<String> changes) {
-        ToIntFunction<SwarmRun> numberOf = orders.numbering();
-        List<String> waiting = readIfWhole().stream()
+    List<String> missedBy(
+            List<SwarmRun> runs, Orders orders, List<String> changes, boolean explores) {
+        List<Entry> entries = readIfWhole().stream()
                 .filter(entry -> entry.flags().equals(flags(changes)))
+                .toList();
+        List<String> missed = new ArrayList<>();
+        List<String> waiting = explores ? waiting(entries, runs, orders) : List.of();
+        if (!waiting.isEmpty()) {
+            missed.add("corpus: broken before, and not run so now: " + some(waiting)
+                    + "; run the gate again, or remove the line from " + path);
+        }
+        List<String> undecided = runs.stream()
+                .filter(run -> run.verdict() == SwarmRun.Verdict.VACUOUS
+                        || run.verdict() == SwarmRun.Verdict.RAN_OUT)
+                .flatMap(run ->
+                        known(entries.stream().filter(entry -> entry.isOf(run)).toList()).stream())
+                .toList();
+        if (!undecided.isEmpty()) {
+            missed.add("corpus: broken before, and undecided now: " + some(undecided)
+                    + "; let it come to a verdict, or remove the line from " + path);
+        }
+        return missed;
+    }
+
+    /**
+     * Those whose seeds have run with other draws, as when a seed has two, or one was found while a
+     * swarm waited to be resumed.
+     */
+    private static List<String> waiting(List<Entry> entries, List<SwarmRun> runs, Orders orders) {
+        ToIntFunction<SwarmRun> numberOf = orders.numbering();
+        return entries.stream()
                 .filter(entry -> runs.stream()
                         .filter(run -> run.seed() == entry.seed() && entry.isOfFile(run.file()))
                         .anyMatch(run -> !entry.isOf(run)
                                 && orders.isPossible(numberOf.applyAsInt(run), entry.drawsOf())))
                 .map(Entry::words)
                 .toList();
-        return waiting.isEmpty()
-                ? List.of()
-                : List.of("corpus: broken before, and not run so now: " + some(waiting)
-                        + "; run the gate again, or remove the line from " + path);
     }
 
     private List<Entry> readIfWhole() {

@@ -206,8 +206,8 @@ final class SwarmRunner {
     }
 
     private List<String> unrun(Corpus corpus, List<SwarmRun> runs, Plan plan) {
-        return flags.isGate() && flags.explores()
-                ? corpus.missedBy(runs, plan.orders(), changes.ofFiles())
+        return flags.isGate()
+                ? corpus.missedBy(runs, plan.orders(), changes.ofFiles(), flags.explores())
                 : List.of();
     }
 
