@@ -179,6 +179,31 @@ class CheckOwnTest {
         assertThat(gate.out()).contains("canary: no check reads the history of");
     }
 
+    @Test
+    void the_check_of_another_load_does_not_make_up_for_it(@TempDir Path folder) throws Exception {
+        Path file = file(folder, ReadsNull.class, "expect: { always: [no_lost_writes(kv)] }");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(
+                                "load: { ",
+                                "load: { kv: { workload: kv, clients: 1, rate: 20/s }, "));
+        Session gate = new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
+
+        assertThat(gate.run(
+                        "swarm",
+                        file.toString(),
+                        "--seeds=1",
+                        "--repeat=0",
+                        "--floor=served=0",
+                        "--floor=faults=0"))
+                .as(gate.out() + gate.err())
+                .isEqualTo(3);
+        assertThat(gate.out())
+                .containsOnlyOnce("canary: ")
+                .contains("no check reads the history of own in " + file);
+    }
+
     /** One payment alone finds no account, and fails whether or not the bug is mended. */
     @Test
     @Tag("slow")

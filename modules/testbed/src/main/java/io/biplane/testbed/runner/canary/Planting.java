@@ -54,15 +54,15 @@ public record Planting(Canary canary) implements Driver {
         return checked(scenario).isPresent();
     }
 
-    /**
-     * Whether there are only workloads of the user's own, and no check reads any: that is seen
-     * without a canary.
-     */
-    public static boolean isOwnAndUnread(Scenario scenario) {
-        return !scenario.loads().isEmpty()
-                && load(scenario).isEmpty()
-                && scenario.expectations().always().stream()
-                        .allMatch(check -> check.load().isEmpty());
+    /** The loads of the user's own workloads that no check reads: that is seen without a canary. */
+    public static List<String> ownAndUnread(Scenario scenario) {
+        List<String> read = scenario.expectations().always().stream()
+                .flatMap(check -> check.load().stream())
+                .toList();
+        return scenario.loads().stream()
+                .filter(load -> !isKnown(load) && !read.contains(load.name()))
+                .map(LoadSpec::name)
+                .toList();
     }
 
     private static Optional<LoadSpec> checked(Scenario scenario) {

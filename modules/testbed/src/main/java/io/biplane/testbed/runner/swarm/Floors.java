@@ -233,14 +233,16 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     .filter(canary -> canary.foundBy().isEmpty())
                     .forEach(
                             blind -> missed.add("canary: " + blind.words() + remedy(blind, swarm)));
-            loaded.stream()
-                    .filter(file -> Planting.isOwnAndUnread(file.header().first()))
-                    .forEach(
-                            file -> missed.add(
-                                    "canary: no check reads the history of " + file.path()
-                                            + "; let 'always' have a checker of its load, or give --floor canary=0"));
+            loaded.forEach(file -> missed.addAll(unread(file)));
         }
         return missed;
+    }
+
+    private static List<String> unread(Swarm.File file) {
+        return Planting.ownAndUnread(file.header().first()).stream()
+                .map(load -> "canary: no check reads the history of " + load + " in " + file.path()
+                        + "; let 'always' have a checker of that load, or give --floor canary=0")
+                .toList();
     }
 
     /** Of each file the first run that was not served: what it lacked, and how to see it. */
