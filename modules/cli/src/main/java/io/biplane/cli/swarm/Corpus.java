@@ -5,6 +5,8 @@ import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -35,6 +37,8 @@ import java.util.stream.Stream;
 record Corpus(Path path) {
     private static final Pattern LINE = Pattern.compile(
             "(\\d{1,18})\\t([^\\t]+)\\t([^\\t]+)(?:\\t(\\d{1,18}(?:,\\d{1,18})*))?");
+
+    private static final Pattern QUOTED = Pattern.compile("\"((?:[\\w.*+-]|%\\p{XDigit}{2})++)\"");
 
     private static final String UNKNOWN_BUILD = "unknown";
 
@@ -91,9 +95,23 @@ record Corpus(Path path) {
         }
 
         String line() {
-            return seed + "\t" + (buildId + " " + flags).strip() + "\t" + file
+            return seed + "\t" + (buildId + " " + flags).strip() + "\t" + cell(file)
                     + (drawsOf.isEmpty() ? "" : "\t" + draws()) + "\n";
         }
+    }
+
+    /**
+     * A name that would break its line, or be read as another, is quoted and encoded as in a URL.
+     */
+    private static String cell(String file) {
+        boolean isPlain =
+                !file.matches("(?s).*[\\t\\r\\n].*") && !QUOTED.matcher(file).matches();
+        return isPlain ? file : '"' + URLEncoder.encode(file, StandardCharsets.UTF_8) + '"';
+    }
+
+    private static String fileOf(String cell) {
+        Matcher quoted = QUOTED.matcher(cell);
+        return quoted.matches() ? URLDecoder.decode(quoted.group(1), StandardCharsets.UTF_8) : cell;
     }
 
     /** The one of a store. */
@@ -131,7 +149,7 @@ record Corpus(Path path) {
                     Long.parseLong(line.group(1)),
                     build[0],
                     build[1].strip(),
-                    line.group(3),
+                    fileOf(line.group(3)),
                     drawsOf));
         }
         return entries;
@@ -176,8 +194,6 @@ record Corpus(Path path) {
                 entries.addAll(0, own);
             }
         }
-        // A name with a tab or a line's end in it would leave a file that no swarm can read.
-        entries.removeIf(entry -> entry.file().matches("(?s).*[\\t\\r\\n].*"));
         String text = entries.stream().map(Entry::line).collect(Collectors.joining());
         if (!text.isEmpty() || Files.exists(path)) {
             WholeFile.write(path, text);

@@ -20,16 +20,25 @@ class CorpusTest {
     private final List<String> told = new ArrayList<>();
 
     @Test
-    void a_file_whose_name_no_line_can_hold_spoils_nothing(@TempDir Path store) throws Exception {
+    void a_file_whose_name_no_line_can_hold_is_kept_and_spoils_nothing(@TempDir Path store)
+            throws Exception {
         Corpus corpus = Corpus.of(store);
 
         corpus.update(
-                List.of(broken("a\tb.yaml"), broken("a\nb.yaml"), broken("c.yaml")),
+                List.of(
+                        broken("a\tb.yaml"),
+                        broken("a\nb.yaml"),
+                        broken("c.yaml"),
+                        broken("\"d\""),
+                        broken("e\\t.yaml")),
                 "dev",
                 List.of(),
                 told::add);
 
-        assertThat(corpus.read()).extracting(Corpus.Entry::file).containsExactly("c.yaml");
+        assertThat(corpus.read())
+                .extracting(Corpus.Entry::file)
+                .containsExactly("a\tb.yaml", "a\nb.yaml", "c.yaml", "\"d\"", "e\\t.yaml");
+        assertThat(corpus.path()).content().hasLineCount(5).contains("\tc.yaml\n");
     }
 
     @Test
