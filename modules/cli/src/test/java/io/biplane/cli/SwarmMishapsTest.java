@@ -752,6 +752,54 @@ class SwarmMishapsTest {
                 .doesNotContain("none to try");
     }
 
+    /** Its load, whose sessions and statements alone reach all that, has ended at the mark. */
+    @Test
+    void what_all_seeds_have_before_the_mark_is_not_reached_by_each() throws IOException {
+        String file = file(
+                "early.yaml",
+                TINY.replace("50 }", "50, until: 400ms }")
+                                .replace("{ at: 300ms,", "{ at: 700ms, mark: m }, { at: 800ms,")
+                                .replace("always: [no_lost_writes(kv)]", "sometimes: [plan_cold]")
+                        + "buggify: sql.plan_forgotten\ndecisions: [buggify=0, buggify.sql.plan_forgotten@0s/0=1]\n");
+        String flags = "--seeds=1..2 --repeat=0 --floor=canary=0 --floor=served=0"
+                + " --floor=plan_cold=1 --floor=sql.plan_forgotten=1";
+        List<String> gate = new ArrayList<>(List.of(flags.split(" ")));
+        gate.add(file);
+        told(0, gate.toArray(String[]::new));
+
+        gate.add("--from=m");
+        assertThat(told(3, gate.toArray(String[]::new)))
+                .contains("operations: 0 were acknowledged")
+                .contains("plan_cold: was reached in 0 runs")
+                .contains("sql.plan_forgotten: was reached in 0 runs")
+                .as("what a script has to lead to is seen, once")
+                .containsPattern("plan_cold +1 of 2")
+                .doesNotContain("sometimes: ");
+    }
+
+    @Test
+    void a_point_that_fires_in_the_set_up_alone_is_not_reached() throws IOException {
+        String file = file(
+                "early.yaml",
+                TINY
+                        + "buggify: proposal.twice, raft.small_messages\ndecisions: [buggify=0, buggify.proposal.twice/0=1, buggify.raft.small_messages/0=1]\n");
+        Session run = session(new Session(), seed -> {});
+        assertThat(run.run("run", file)).as(run.out() + run.err()).isZero();
+        assertThat(run.out()).contains("proposal.twice 1");
+
+        assertThat(told(
+                        3,
+                        file,
+                        "--seeds=1",
+                        "--repeat=0",
+                        "--floor=canary=0",
+                        "--floor=proposal.twice=1",
+                        "--floor=raft.small_messages=1"))
+                .contains("proposal.twice: was reached in 0 runs")
+                .as("it holds for as long as its replica lives")
+                .doesNotContain("raft.small_messages: was");
+    }
+
     /** Time passes fast while that file runs, and not at all otherwise. */
     private Session slowWith(String name) {
         AtomicLong step = new AtomicLong();

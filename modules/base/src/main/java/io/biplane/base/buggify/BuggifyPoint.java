@@ -99,4 +99,9 @@ public enum BuggifyPoint {
                 || this == LIVENESS_BEAT_SKIPPED
                 || this == SUPPORT_ASKED_LATE;
     }
+
+    /** Whether it fires when an actor starts, and holds for as long as that lives. */
+    public boolean isLasting() {
+        return this == RAFT_SMALL_MESSAGES || this == JOURNAL_SNAPSHOT_EARLY;
+    }
 }

@@ -166,13 +166,13 @@ public final class RunRecorder implements TraceListener {
     }
 
     /**
-     * Which kinds of change were seen from the run's zero on, in all and while each kind of fault
-     * was active. What the timeline does is itself none of them.
+     * Which kinds of change were seen in [from, end), in all and while each kind of fault was
+     * active. What the timeline does is itself none of them.
      *
      * @param ofFaults kinds of faults that count, as they come of a step only by chance
      */
     public ChangesSeen changesSeen(
-            List<FaultWindow> windows, List<String> ofFaults, long endNanos) {
+            List<FaultWindow> windows, List<String> ofFaults, long fromNanos, long endNanos) {
         Map<String, List<FaultWindow>> byVerb = new TreeMap<>();
         windows.stream()
                 .filter(window -> window.action().isFault())
@@ -186,7 +186,7 @@ public final class RunRecorder implements TraceListener {
         for (Seen seen : changes) {
             boolean isDoneByStep =
                     seen.kind().startsWith(FAULTS) && !ofFaults.contains(seen.kind());
-            if (seen.atNanos() < endNanos && !isDoneByStep) {
+            if (seen.atNanos() >= fromNanos && seen.atNanos() < endNanos && !isDoneByStep) {
                 long[] ofKind =
                         counts.computeIfAbsent(seen.kind(), first -> new long[faults.size() + 1]);
                 ofKind[faults.size()]++;

@@ -1,9 +1,11 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cause.Explainer;
@@ -209,25 +211,38 @@ final class VariantOutcome {
                 trace(simulation, endNanos),
                 traffic(seen, phases, endNanos),
                 findings,
-                new VariantResult.Course(
-                        faults,
-                        seen.lanes(),
-                        recorder.series(),
-                        recorder.uses(endNanos),
-                        recorder.changesSeen(
-                                new Disturbances(scenario, faults)
-                                        .whileDown(findings.effective(faults)),
-                                ChangeKinds.OF_FAULTS,
-                                endNanos),
-                        buggified(simulation)),
+                course(seen, findings),
                 seen.explainer()
                         .map(explainer -> details(seen.messages(), explainer, phases))
                         .orElse(Details.NONE));
     }
 
-    private static Map<String, Long> buggified(Simulation simulation) {
+    private VariantResult.Course course(Seen seen, VariantResult.Findings findings) {
+        long markNanos = scenario.environment().fork().map(Fork::atNanos).orElse(0L);
+        List<FaultWindow> down =
+                new Disturbances(scenario, faults).whileDown(findings.effective(faults));
+        long pastNanos = Math.min(markNanos, endNanos);
+        VariantResult.Past past = new VariantResult.Past(
+                loads.samples().stream()
+                        .mapToLong(samples -> samples.total("", new Samples.Window(0, markNanos))
+                                .ok())
+                        .sum(),
+                recorder.changesSeen(List.of(), ChangeKinds.OF_FAULTS, 0, pastNanos)
+                        .kinds(),
+                byWord(seen.world().buggifiedBeforeFork()));
+        return new VariantResult.Course(
+                faults,
+                seen.lanes(),
+                recorder.series(),
+                recorder.uses(endNanos),
+                recorder.changesSeen(down, ChangeKinds.OF_FAULTS, markNanos, endNanos),
+                byWord(seen.world().simulation().buggified()),
+                past);
+    }
+
+    private static Map<String, Long> byWord(Map<BuggifyPoint, Long> counts) {
         TreeMap<String, Long> fired = new TreeMap<>();
-        simulation.buggified().forEach((point, count) -> fired.put(point.word(), count));
+        counts.forEach((point, count) -> fired.put(point.word(), count));
         return fired;
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner;
 
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
@@ -36,6 +37,7 @@ import io.biplane.testbed.runner.budget.Convergence;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,7 @@ final class World {
 
     private final Scenario scenario;
     private final Simulation simulation;
+    private final Map<BuggifyPoint, Long> buggifiedBeforeFork = new EnumMap<>(BuggifyPoint.class);
     private final SimClusters clusters;
     /** By cluster. */
     private final Map<String, TenantIsolation> isolations = new TreeMap<>();
@@ -170,6 +173,8 @@ final class World {
      * @param reseeding if that comes no later than the fork, its seed draws from there on too
      */
     void forkAfter(long zeroNanos, Optional<RunRequest.Reseeding> reseeding) {
+        buggifiedBeforeFork.putAll(simulation.buggified());
+        scenario.environment().fork().ifPresent(fork -> countUntil(zeroNanos + fork.atNanos()));
         scenario.environment()
                 .fork()
                 .filter(fork -> fork.seed() != scenario.seed())
@@ -180,6 +185,25 @@ final class World {
                             .orElse(scenario.seed());
                     simulation.at(zeroNanos + fork.atNanos(), () -> simulation.reseed(seed));
                 });
+    }
+
+    /** By no event of its own, which would change the trace. */
+    private void countUntil(long forkNanos) {
+        simulation.onAfterEvent(() -> {
+            if (simulation.nowNanos() < forkNanos) {
+                buggifiedBeforeFork.putAll(simulation.buggified());
+            }
+        });
+    }
+
+    /**
+     * How often each active point has fired before the fork; without one, before the zero. Not
+     * those that last beyond it.
+     */
+    Map<BuggifyPoint, Long> buggifiedBeforeFork() {
+        Map<BuggifyPoint, Long> over = new TreeMap<>(buggifiedBeforeFork);
+        over.keySet().removeIf(BuggifyPoint::isLasting);
+        return over;
     }
 
     /** Holds what no single event shows: that of each range at most one replica would serve. */

@@ -305,9 +305,11 @@ public record VariantResult(
      * @param lanes leases, leaders and node states over time; none of a run that writes no files
      * @param series annotated counts a second: reconnects, cold caches, redirects, lease moves
      * @param uses how busy each node's machine was, by name; none of a run that writes no files
-     * @param changes which kinds of state change there were, and during which faults
+     * @param changes which kinds of state change there were, and during which faults; with
+     *     {@code from}, behind its mark
      * @param buggified how often each point of {@code buggify} that was active has fired, by its
      *     word
+     * @param past what of the run no search counts as tried
      */
     public record Course(
             List<FaultWindow> faults,
@@ -315,7 +317,8 @@ public record VariantResult(
             List<Series> series,
             List<MachineUse> uses,
             ChangesSeen changes,
-            Map<String, Long> buggified) {
+            Map<String, Long> buggified,
+            Past past) {
         /** Of a run in which nothing happened. */
         public static final Course NONE = new Course(
                 List.of(),
@@ -330,6 +333,34 @@ public record VariantResult(
             lanes = List.copyOf(lanes);
             series = List.copyOf(series);
             uses = List.copyOf(uses);
+            buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
+        }
+
+        /** Of a run that has no past. */
+        public Course(
+                List<FaultWindow> faults,
+                List<Lane> lanes,
+                List<Series> series,
+                List<MachineUse> uses,
+                ChangesSeen changes,
+                Map<String, Long> buggified) {
+            this(faults, lanes, series, uses, changes, buggified, Past.NONE);
+        }
+    }
+
+    /**
+     * What came before a run's zero, or before the mark of {@code from}, up to which all seeds have
+     * the same.
+     *
+     * @param acknowledged operations that were due then, and ended ok
+     * @param kinds of state change from the zero on, ascending
+     * @param buggified how often each active point has fired, by its word; none whose firings last
+     */
+    public record Past(long acknowledged, List<String> kinds, Map<String, Long> buggified) {
+        static final Past NONE = new Past(0, List.of(), Collections.emptyMap());
+
+        public Past {
+            kinds = List.copyOf(kinds);
             buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         }
     }

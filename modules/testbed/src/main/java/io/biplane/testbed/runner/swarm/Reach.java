@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far a run got: a run in which nothing happened holds every promise.
+ * How far a run got: a run in which nothing happened holds every promise. Operations, state changes
+ * and points count from its zero on, or from the mark of {@code from}.
  *
  * @param faults how often each kind of fault took effect, by verb, over all variants; of those that
  *     are {@link TriedFaults tried}
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
  * @param fired of each step that the run had, by the id that the file gives it and its variant,
  *     what became of it; with {@code safety_only} of those that try the cluster
+ * @param beforeMark kinds of state change before the mark, by the label of each variant that saw
+ *     any
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -44,7 +47,8 @@ public record Reach(
         Map<String, List<String>> unseen,
         Map<String, Long> buggified,
         Map<String, Long> outages,
-        Map<String, Firing> fired) {
+        Map<String, Firing> fired,
+        Map<String, List<String>> beforeMark) {
     /** A run of which nothing is known. */
     public static final Reach NONE = new Reach(
             new TreeMap<>(),
@@ -52,6 +56,7 @@ public record Reach(
             Recovery.NO_CALM,
             "",
             ChangesSeen.NONE,
+            new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
@@ -88,12 +93,18 @@ public record Reach(
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         outages = Collections.unmodifiableMap(new TreeMap<>(outages));
         fired = Collections.unmodifiableMap(new TreeMap<>(fired));
+        beforeMark = Collections.unmodifiableMap(new TreeMap<>(beforeMark));
     }
 
     /** Whether the variant of that label saw a kind of state change. */
     boolean hasSeen(String variant, String kind) {
         return changes.kinds().contains(kind)
                 && !unseen.getOrDefault(variant, List.of()).contains(kind);
+    }
+
+    /** The same before the mark. */
+    boolean hadSeen(String variant, String kind) {
+        return beforeMark.getOrDefault(variant, List.of()).contains(kind);
     }
 
     /** The faults that took effect, and the points that fired. */
@@ -118,10 +129,17 @@ public record Reach(
                 .filter(step -> step.action().isFault() || disturbing.contains(step.step()))
                 .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
         TreeMap<String, Long> buggified = new TreeMap<>();
-        result.variants()
-                .forEach(variant -> variant.course()
-                        .buggified()
-                        .forEach((point, fired) -> buggified.merge(point, fired, Long::sum)));
+        TreeMap<String, List<String>> beforeMark = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            VariantResult.Past past = variant.course().past();
+            variant.course()
+                    .buggified()
+                    .forEach((point, fired) -> buggified.merge(point, fired, Long::sum));
+            past.buggified().forEach((point, fired) -> buggified.merge(point, -fired, Long::sum));
+            if (!past.kinds().isEmpty()) {
+                beforeMark.put(variant.variant().label(), past.kinds());
+            }
+        }
         TreeMap<String, Long> outages = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
             outages(scenarioOf(variant, result), variant)
@@ -139,7 +157,8 @@ public record Reach(
         return new Reach(
                 faults,
                 result.variants().stream()
-                        .mapToLong(variant -> ok(variant.traffic().operations()))
+                        .mapToLong(variant -> ok(variant.traffic().operations())
+                                - variant.course().past().acknowledged())
                         .min()
                         .orElse(0),
                 isUntried && recovery == Recovery.SERVED ? Recovery.NO_CALM : recovery,
@@ -151,7 +170,8 @@ public record Reach(
                 unseen(result, changes),
                 buggified,
                 outages,
-                fired(result));
+                fired(result),
+                beforeMark);
     }
 
     private static Scenario scenarioOf(VariantResult variant, RunResult result) {

@@ -358,10 +358,13 @@ public record Swarm(
         long count = ended.stream()
                 .filter(run -> run.reach().hasSeen(variant, coverage.stateChange()))
                 .count();
+        // The way to a mark is one run, however many seeds take it.
+        boolean isOfPast = ended.stream()
+                .anyMatch(run -> run.reach().hadSeen(variant, coverage.stateChange()));
         return new Sometimes(
                 file,
                 coverage.label() + (variant.isEmpty() ? "" : " with " + variant),
-                new Share((int) count, ended.size()));
+                new Share((int) Math.max(count, isOfPast ? 1 : 0), ended.size()));
     }
 
     private static boolean saw(SwarmRun run, String stateChange) {

@@ -62,6 +62,7 @@ class ExplorationTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 Map.of());
         SwarmRun ended = SwarmRun.ranOut(file.file(), seed);
         return new SwarmRun(

@@ -40,6 +40,7 @@ class PhaseOutagesTest {
                 Map.of(),
                 Map.of(),
                 outages,
+                Map.of(),
                 Map.of());
         return new SwarmRun(
                 "a.yaml",

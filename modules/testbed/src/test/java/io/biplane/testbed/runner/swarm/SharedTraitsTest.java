@@ -28,6 +28,7 @@ class SharedTraitsTest {
                 Map.of(),
                 Map.of("liveness.beat_skipped", skippedBeats),
                 Map.of(),
+                Map.of(),
                 Map.of());
         return new SwarmRun(
                 "a.yaml",
