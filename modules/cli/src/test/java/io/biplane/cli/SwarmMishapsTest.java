@@ -582,6 +582,17 @@ class SwarmMishapsTest {
     }
 
     @Test
+    void a_decision_that_no_seed_has_taken_is_named() throws IOException {
+        String file = file("decided.yaml", TINY + "decisions: [disk.n1/0=0, disk.n1/999999=0]\n");
+
+        assertThat(told(0, file, "--seeds=1..2", "--repeat=0"))
+                .contains("DECISIONS that no draw took with any seed\n    disk.n1/999999=0\n");
+        assertThat(current().resolve("summary.html"))
+                .content()
+                .contains("any seed: disk.n1/999999=0<");
+    }
+
+    @Test
     void the_distributions_of_a_file_know_the_seeds_that_were_given_up() throws IOException {
         AtomicLong step = new AtomicLong();
         AtomicLong now = new AtomicLong();

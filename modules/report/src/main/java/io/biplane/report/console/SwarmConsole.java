@@ -106,10 +106,8 @@ public final class SwarmConsole {
                 + swarm.faults().entrySet().stream()
                         .map(fault -> fault.getKey() + " " + fault.getValue())
                         .collect(Collectors.joining("  ")));
-        if (!swarm.neverFired().isEmpty()) {
-            block("STEPS that fired with no seed that had them");
-            line("    " + options.style().plain(String.join(", ", swarm.neverFired())));
-        }
+        named("STEPS that fired with no seed that had them", swarm.neverFired());
+        named("DECISIONS that no draw took with any seed", swarm.neverTaken());
         if (!swarm.sometimes().isEmpty()) {
             block("SOMETIMES");
             swarm.sometimes()
@@ -176,6 +174,13 @@ public final class SwarmConsole {
                 .forEach((failure, count) -> line("        "
                         + options.style().plain("also broken, in " + count + ": " + failure)));
         line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
+    }
+
+    private void named(String title, List<String> names) {
+        if (!names.isEmpty()) {
+            block(title);
+            line("    " + options.style().plain(String.join(", ", names)));
+        }
     }
 
     private void share(String name, Share share) {

@@ -170,9 +170,14 @@ final class SwarmPage {
         }
         fault("all", total, swarm.runs().size());
         html.append("</table>\n");
-        if (!swarm.neverFired().isEmpty()) {
-            html.append("<p class=\"unknown\">Steps that fired with no seed that had them: ");
-            html.append(Svg.escape(String.join(", ", swarm.neverFired()))).append("</p>\n");
+        named("Steps that fired with no seed that had them", swarm.neverFired());
+        named("Decisions that no draw took with any seed", swarm.neverTaken());
+    }
+
+    private void named(String title, List<String> names) {
+        if (!names.isEmpty()) {
+            html.append("<p class=\"unknown\">").append(title).append(": ");
+            html.append(Svg.escape(String.join(", ", names))).append("</p>\n");
         }
     }
 

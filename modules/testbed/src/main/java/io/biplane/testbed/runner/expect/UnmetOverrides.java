@@ -27,8 +27,20 @@ public final class UnmetOverrides {
         SortedMap<String, Long> streams = decisions.nextIndexes();
         return overrides.stream()
                 .flatMap(override -> why(override, decisions, streams).stream()
-                        .map(reason -> "decision " + override + " " + reason))
+                        .map(reason -> subject(override) + reason))
                 .toList();
+    }
+
+    /** Those of some items of which the notes of a run have such a sentence. */
+    public static List<DrawOverride> toldBy(List<String> notes, List<DrawOverride> overrides) {
+        return overrides.stream()
+                .filter(override ->
+                        notes.stream().anyMatch(note -> note.startsWith(subject(override))))
+                .toList();
+    }
+
+    private static String subject(DrawOverride override) {
+        return "decision " + override + " ";
     }
 
     private static Optional<String> why(

@@ -8,7 +8,9 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 import io.biplane.testbed.runner.api.VariantResult.AfterFaults;
+import io.biplane.testbed.runner.expect.UnmetOverrides;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
  *     what became of it; with {@code safety_only} of those that try the cluster
  * @param beforeMark kinds of state change before the mark, by the label of each variant that saw
  *     any
+ * @param untaken items of {@code decisions} that no draw took, each with its variant
  */
 public record Reach(
         Map<String, Integer> faults,
@@ -48,7 +51,8 @@ public record Reach(
         Map<String, Long> buggified,
         Map<String, Long> outages,
         Map<String, Firing> fired,
-        Map<String, List<String>> beforeMark) {
+        Map<String, List<String>> beforeMark,
+        List<String> untaken) {
     /** A run of which nothing is known. */
     public static final Reach NONE = new Reach(
             new TreeMap<>(),
@@ -60,7 +64,8 @@ public record Reach(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            List.of());
 
     /** What clients had after the last fault was over. The least comes first. */
     public enum Recovery {
@@ -94,6 +99,7 @@ public record Reach(
         outages = Collections.unmodifiableMap(new TreeMap<>(outages));
         fired = Collections.unmodifiableMap(new TreeMap<>(fired));
         beforeMark = Collections.unmodifiableMap(new TreeMap<>(beforeMark));
+        untaken = List.copyOf(untaken);
     }
 
     /** Whether the variant of that label saw a kind of state change. */
@@ -128,18 +134,6 @@ public record Reach(
                 .filter(step -> step.fromNanos() >= searchNanos)
                 .filter(step -> step.action().isFault() || disturbing.contains(step.step()))
                 .forEach(fault -> faults.merge(fault.action().verb(), 1, Integer::sum));
-        TreeMap<String, Long> buggified = new TreeMap<>();
-        TreeMap<String, List<String>> beforeMark = new TreeMap<>();
-        for (VariantResult variant : result.variants()) {
-            VariantResult.Past past = variant.course().past();
-            variant.course()
-                    .buggified()
-                    .forEach((point, fired) -> buggified.merge(point, fired, Long::sum));
-            past.buggified().forEach((point, fired) -> buggified.merge(point, -fired, Long::sum));
-            if (!past.kinds().isEmpty()) {
-                beforeMark.put(variant.variant().label(), past.kinds());
-            }
-        }
         TreeMap<String, Long> outages = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
             outages(scenarioOf(variant, result), variant)
@@ -168,10 +162,44 @@ public record Reach(
                         .orElse(""),
                 changes,
                 unseen(result, changes),
-                buggified,
+                buggified(result),
                 outages,
                 fired(result),
-                beforeMark);
+                beforeMark(result),
+                untaken(result));
+    }
+
+    private static Map<String, Long> buggified(RunResult result) {
+        TreeMap<String, Long> counts = new TreeMap<>();
+        for (VariantResult variant : result.variants()) {
+            VariantResult.Course course = variant.course();
+            course.buggified().forEach((point, fired) -> counts.merge(point, fired, Long::sum));
+            course.past()
+                    .buggified()
+                    .forEach((point, fired) -> counts.merge(point, -fired, Long::sum));
+        }
+        return counts;
+    }
+
+    private static Map<String, List<String>> beforeMark(RunResult result) {
+        TreeMap<String, List<String>> kinds = new TreeMap<>();
+        result.variants()
+                .forEach(variant -> kinds.put(
+                        variant.variant().label(), variant.course().past().kinds()));
+        kinds.values().removeIf(List::isEmpty);
+        return kinds;
+    }
+
+    private static List<String> untaken(RunResult result) {
+        List<String> untaken = new ArrayList<>();
+        for (VariantResult variant : result.variants()) {
+            String label = variant.variant().label();
+            UnmetOverrides.toldBy(
+                            variant.findings().notes(),
+                            scenarioOf(variant, result).environment().overrides())
+                    .forEach(item -> untaken.add(item + (label.isEmpty() ? "" : " with " + label)));
+        }
+        return untaken;
     }
 
     private static Scenario scenarioOf(VariantResult variant, RunResult result) {

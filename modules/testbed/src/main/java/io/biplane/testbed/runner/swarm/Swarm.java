@@ -257,6 +257,22 @@ public record Swarm(
                 .toList();
     }
 
+    /**
+     * The items of {@code decisions} that no draw took in any run that came to its end, likewise.
+     */
+    public List<String> neverTaken() {
+        List<String> never = new ArrayList<>();
+        for (File file : files) {
+            only(file).runs.stream()
+                    .filter(run -> run.run().filter(made -> !made.isStopped()).isPresent())
+                    .map(run -> run.reach().untaken())
+                    .reduce((some, others) ->
+                            some.stream().filter(others::contains).toList())
+                    .ifPresent(items -> items.forEach(item -> never.add(prefixOf(file) + item)));
+        }
+        return never;
+    }
+
     /** Of a swarm of one file: the most that each step came to in the runs that had it. */
     Map<String, Reach.Firing> fired() {
         Map<String, Reach.Firing> most = new TreeMap<>();

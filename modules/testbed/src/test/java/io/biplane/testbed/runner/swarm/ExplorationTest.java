@@ -63,7 +63,8 @@ class ExplorationTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                List.of());
         SwarmRun ended = SwarmRun.ranOut(file.file(), seed);
         return new SwarmRun(
                 file.file(),

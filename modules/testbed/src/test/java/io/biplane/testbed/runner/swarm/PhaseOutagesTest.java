@@ -41,7 +41,8 @@ class PhaseOutagesTest {
                 Map.of(),
                 outages,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                List.of());
         return new SwarmRun(
                 "a.yaml",
                 seed,

@@ -29,7 +29,8 @@ class SharedTraitsTest {
                 Map.of("liveness.beat_skipped", skippedBeats),
                 Map.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                List.of());
         return new SwarmRun(
                 "a.yaml",
                 1,
