@@ -96,13 +96,7 @@ final class SwarmRunner {
                     "swarm",
                     seeds.seeds().size() + "seeds",
                     environment.now().get());
-            Journal journal = Journal.in(folder.path());
-            journal.begin(
-                    plan.order().id(),
-                    asked(files, seeds),
-                    plan.orders().paths(),
-                    plan.first(),
-                    plan.known());
+            Journal journal = plan.begin(folder.path(), asked(files, seeds));
             begun = Optional.of(folder.path());
             Swarm none = Swarm.before(headers(files, seeds), seeds.text(), wanted);
             SwarmConsole console = flags.console(environment, consoleFlags);
@@ -223,7 +217,13 @@ final class SwarmRunner {
             ToWorker.Order order,
             Map<Integer, List<Long>> first,
             List<SwarmRun> known,
-            Optional<Path> earlier) {}
+            Optional<Path> earlier) {
+        Journal begin(Path folder, String asked) throws IOException {
+            Journal journal = Journal.in(folder);
+            journal.begin(order.id(), asked, orders.paths(), first, known);
+            return journal;
+        }
+    }
 
     private Plan plan(List<ScenarioFile> files, SeedList seeds, Corpus corpus) throws IOException {
         Orders orders = new Orders(files, seeds.seeds());
