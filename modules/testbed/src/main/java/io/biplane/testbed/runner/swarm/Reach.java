@@ -32,13 +32,11 @@ import java.util.stream.Stream;
  * @param recovery what clients had after the last fault, of the variant that had least
  * @param unserved what a load did not get then, in words; empty unless one was not served
  * @param changes kinds of state change that any variant saw, and during which faults
- * @param unseen of those kinds, the ones that a variant did not see, by its label
+ * @param byVariant what single variants saw otherwise
  * @param buggified how often each active point of {@code buggify} has fired, over all variants
  * @param outages the longest of each phase that the run had, in nanoseconds ({@link PhaseOutages})
  * @param fired of each step that the run had, by the id that the file gives it and its variant,
  *     what became of it; with {@code safety_only} of those that try the cluster
- * @param beforeMark kinds of state change before the mark, by the label of each variant that saw
- *     any
  * @param untaken items of {@code decisions} that no draw took, each with its variant
  */
 public record Reach(
@@ -47,11 +45,10 @@ public record Reach(
         Recovery recovery,
         String unserved,
         ChangesSeen changes,
-        Map<String, List<String>> unseen,
+        ByVariant byVariant,
         Map<String, Long> buggified,
         Map<String, Long> outages,
         Map<String, Firing> fired,
-        Map<String, List<String>> beforeMark,
         List<String> untaken) {
     /** A run of which nothing is known. */
     public static final Reach NONE = new Reach(
@@ -60,8 +57,7 @@ public record Reach(
             Recovery.NO_CALM,
             "",
             ChangesSeen.NONE,
-            new TreeMap<>(),
-            new TreeMap<>(),
+            ByVariant.NONE,
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
@@ -92,25 +88,39 @@ public record Reach(
         }
     }
 
+    /**
+     * Kinds of state change, by the label of each variant that has any.
+     *
+     * @param unseen those of the run that it did not see
+     * @param beforeMark those that it saw before the mark
+     */
+    public record ByVariant(
+            Map<String, List<String>> unseen, Map<String, List<String>> beforeMark) {
+        static final ByVariant NONE = new ByVariant(new TreeMap<>(), new TreeMap<>());
+
+        public ByVariant {
+            unseen = Collections.unmodifiableMap(new TreeMap<>(unseen));
+            beforeMark = Collections.unmodifiableMap(new TreeMap<>(beforeMark));
+        }
+    }
+
     public Reach {
         faults = Collections.unmodifiableMap(new TreeMap<>(faults));
-        unseen = Collections.unmodifiableMap(new TreeMap<>(unseen));
         buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         outages = Collections.unmodifiableMap(new TreeMap<>(outages));
         fired = Collections.unmodifiableMap(new TreeMap<>(fired));
-        beforeMark = Collections.unmodifiableMap(new TreeMap<>(beforeMark));
         untaken = List.copyOf(untaken);
     }
 
     /** Whether the variant of that label saw a kind of state change. */
     boolean hasSeen(String variant, String kind) {
         return changes.kinds().contains(kind)
-                && !unseen.getOrDefault(variant, List.of()).contains(kind);
+                && !byVariant.unseen().getOrDefault(variant, List.of()).contains(kind);
     }
 
     /** The same before the mark. */
     boolean hadSeen(String variant, String kind) {
-        return beforeMark.getOrDefault(variant, List.of()).contains(kind);
+        return byVariant.beforeMark().getOrDefault(variant, List.of()).contains(kind);
     }
 
     /** The faults that took effect, and the points that fired. */
@@ -161,11 +171,10 @@ public record Reach(
                         .findFirst()
                         .orElse(""),
                 changes,
-                unseen(result, changes),
+                new ByVariant(unseen(result, changes), beforeMark(result)),
                 buggified(result),
                 outages,
                 fired(result),
-                beforeMark(result),
                 untaken(result));
     }
 

@@ -37,10 +37,9 @@ class PhaseOutagesTest {
                 Reach.Recovery.SERVED,
                 "",
                 ChangesSeen.NONE,
-                Map.of(),
+                Reach.ByVariant.NONE,
                 Map.of(),
                 outages,
-                Map.of(),
                 Map.of(),
                 List.of());
         return new SwarmRun(

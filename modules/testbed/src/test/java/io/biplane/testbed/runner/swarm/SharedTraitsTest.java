@@ -25,9 +25,8 @@ class SharedTraitsTest {
                 Reach.Recovery.SERVED,
                 "",
                 ChangesSeen.NONE,
-                Map.of(),
+                Reach.ByVariant.NONE,
                 Map.of("liveness.beat_skipped", skippedBeats),
-                Map.of(),
                 Map.of(),
                 Map.of(),
                 List.of());
