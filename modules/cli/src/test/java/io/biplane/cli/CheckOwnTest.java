@@ -174,6 +174,7 @@ class CheckOwnTest {
                         "swarm",
                         file(folder, ReadsNull.class, "").toString(),
                         "--seeds=1",
+                        "--repeat=0",
                         "--floor=served=0"))
                 .isEqualTo(3);
         assertThat(gate.out()).contains("canary: no check reads the history of");

@@ -521,7 +521,7 @@ class SwarmMishapsTest {
         });
 
         told(session, 130, file, "--seeds=1", "--gate");
-        told(0, file, "--seeds=1", "--gate", "--resume=" + current());
+        told(0, file, "--seeds=1", "--repeat=0", "--gate", "--resume=" + current());
     }
 
     @Test
@@ -576,7 +576,7 @@ class SwarmMishapsTest {
                   - { when: down(n1), id: late, sql: { virtual_cluster: main, statement: SELECT 1 } }
                 """);
 
-        assertThat(told(0, file, "--seeds=1"))
+        assertThat(told(0, file, "--seeds=1", "--repeat=0"))
                 .contains("STEPS that fired with no seed that had them\n    late\n");
         assertThat(current().resolve("summary.html")).content().contains("that had them: late<");
     }
@@ -599,7 +599,7 @@ class SwarmMishapsTest {
         Session slow = session(new Session(), seed -> step.set(seed == 2 ? 1_000_000_000L : 0))
                 .with(() -> now.addAndGet(step.get()));
 
-        told(slow, 0, file("tiny.yaml", TINY), "--seeds=1..2", "--seed-budget=3s");
+        told(slow, 0, file("tiny.yaml", TINY), "--seeds=1..2", "--repeat=0", "--seed-budget=3s");
 
         assertThat(current().resolve("1-tiny/seeds.tsv")).content().contains("\n2\t\tRAN_OUT\t");
         assertThat(current().resolve("1-tiny/summary.json"))
@@ -653,7 +653,7 @@ class SwarmMishapsTest {
         Session slow = interruptedAt(2).with(() -> now.addAndGet(1_000_000_000L));
         assertThat(told(slow, 130, file, "--seeds=1..2", "--seed-budget=3s")).contains("1 ran out");
 
-        assertThat(told(0, file, "--seeds=1..2", "--resume=" + current()))
+        assertThat(told(0, file, "--seeds=1..2", "--repeat=0", "--resume=" + current()))
                 .contains("HELD  2 of 2 runs\n");
     }
 
@@ -667,7 +667,7 @@ class SwarmMishapsTest {
                 .contains("--budget has ended; go on with --resume");
 
         Path other = folder.resolve("other");
-        told(0, file, "--seeds=1..2", "--resume=" + current(), "--out=" + other);
+        told(0, file, "--seeds=1..2", "--repeat=0", "--resume=" + current(), "--out=" + other);
 
         assertThat(other.resolve("current/results.jsonl")).content().contains("--draws-of 7,9");
     }
@@ -854,7 +854,7 @@ class SwarmMishapsTest {
         assertThat(told(slowBehindTheFirstVariant(), 3, file, "--seeds=1", "--seed-budget=1s"))
                 .contains("1 ran out");
         assertThat(current().resolve("junit.xml")).content().contains("none held");
-        told(0, file, "--seeds=1", "--resume=" + current());
+        told(0, file, "--seeds=1", "--repeat=0", "--resume=" + current());
     }
 
     @Test
@@ -880,7 +880,7 @@ class SwarmMishapsTest {
 
         assertThat(told(late, 3, file, "--seeds=1", "--gate", "--budget=1m"))
                 .contains("budget: it ended");
-        told(0, file, "--seeds=1", "--gate", "--resume=" + current());
+        told(0, file, "--seeds=1", "--repeat=0", "--gate", "--resume=" + current());
     }
 
     @Test
@@ -909,7 +909,7 @@ class SwarmMishapsTest {
         AtomicLong now = new AtomicLong();
         Session stopped = session(new Session().with(now::get), seed -> now.set(60_000_000_000L));
 
-        told(stopped, 0, file("tiny.yaml", TINY), "--seeds=1", "--seed-budget=20s");
+        told(stopped, 0, file("tiny.yaml", TINY), "--seeds=1", "--repeat=0", "--seed-budget=20s");
     }
 
     @Test
