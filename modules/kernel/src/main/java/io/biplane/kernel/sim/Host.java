@@ -168,6 +168,12 @@ public final class Host {
         }
     }
 
+    /** Somebody answers for a process that has ended itself, as if they had killed it. */
+    public void takeOver() {
+        checkIsOff();
+        generation++;
+    }
+
     /**
      * Cuts the power: what was not synced is gone, nobody is told, the machine does not answer
      * until it boots again.
@@ -282,9 +288,14 @@ public final class Host {
         return process != null;
     }
 
+    /** False from a loss of power until the next boot. */
+    public boolean isPowered() {
+        return endpoint.isPowered();
+    }
+
     /**
-     * Grows whenever a process is started or killed here, and when the machine loses its power or
-     * its disk; from 0.
+     * Grows whenever a process is started, killed or taken over here, and when the machine loses
+     * its power or its disk; from 0.
      */
     public long generation() {
         return generation;

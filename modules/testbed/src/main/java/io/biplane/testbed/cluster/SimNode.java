@@ -204,7 +204,7 @@ public final class SimNode {
     /**
      * Why the last process ended itself: its clock was too far from its peers', or beyond what it
      * had persisted, or its disk hung. Empty when it did not, and once the machine is booted,
-     * switched off or wiped.
+     * killed, switched off or wiped.
      */
     public Optional<String> endedItself() {
         return selfEnd().map(SelfEnd::reason);
@@ -285,8 +285,12 @@ public final class SimNode {
         return () -> host.generation() > before;
     }
 
-    /** SIGKILL. */
+    /** SIGKILL. A process that has ended itself counts as killed from now on. */
     public void kill() {
+        if (!isRunning() && hasEndedItself()) {
+            host.takeOver();
+            forgetSelfEnd();
+        }
         host.kill();
     }
 

@@ -13,6 +13,7 @@ import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.DisruptedNode;
 import io.biplane.testbed.runner.step.Disruptions;
+import io.biplane.testbed.runner.step.PendingRemedies;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.Waiting;
 
@@ -217,6 +218,21 @@ final class LastingFaults {
                                 due.stream().map(DisruptedNode::node).toList(),
                                 this::hinderedWithoutEnd),
                         firing.progress()::complete));
+    }
+
+    /** Names of the machines that are under a fault which will end, or that a step may start. */
+    Set<String> underFaults(PendingRemedies remedies) {
+        Set<String> machines = new TreeSet<>(hindered(remedies::endFault));
+        machines.addAll(disruptions.kept(remedies::bringBack));
+        hindered(step -> step.verb() instanceof MachineFault.Pause).stream()
+                .filter(remedies::mayEndPause)
+                .forEach(machines::add);
+        world.clusters().nodes().stream()
+                .filter(node -> !node.isRunning() || node.isAskedToDrain() && !node.isReady())
+                .map(SimNode::name)
+                .filter(remedies::mayStart)
+                .forEach(machines::add);
+        return machines;
     }
 
     /** What would end these faults may wait for the step that asks. */

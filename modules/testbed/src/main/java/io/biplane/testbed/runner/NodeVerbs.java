@@ -71,11 +71,20 @@ final class NodeVerbs {
     }
 
     void kill(ProcessVerb.Kill verb, Firing firing) {
-        // One that is down already stays with the step that took it.
-        List<Location> running = locations(firing).stream()
-                .filter(node -> node.machine().isRunning())
+        // One that another step has ended stays with that step.
+        List<Location> taken = locations(firing).stream()
+                .filter(node -> node.machine().isRunning()
+                        || node.machine().endedItself().isPresent())
                 .toList();
-        if (firing.step().forNanos().isPresent() && !running.isEmpty()) {
+        boolean meetsProcess = nodes(firing).stream().anyMatch(SimNode::isRunning);
+        nodes(firing).stream()
+                .filter(node -> !node.isRunning() && node.endedItself().isPresent())
+                .map(SimNode::name)
+                .filter(name -> !meetsProcess || StepEffects.isNamed(name, verb.nodes()))
+                .forEach(name -> firing.missed(
+                        StepOutcome.Ending.IN_PART,
+                        name + " has ended itself, and is only kept down"));
+        if (firing.step().forNanos().isPresent() && !taken.isEmpty()) {
             nodes(firing).stream()
                     .filter(this::isDown)
                     .forEach(node -> firing.progress()
@@ -83,7 +92,7 @@ final class NodeVerbs {
                                     + " down: another has ended it"));
         }
         nodes(firing).forEach(SimNode::kill);
-        haveEnded(running, firing);
+        haveEnded(taken, firing);
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {
@@ -340,7 +349,10 @@ final class NodeVerbs {
                 (node, next) -> replaceBinary(node.location(), version, firing, next));
     }
 
-    /** A node that another step takes amid its drain is drained again when it is back. */
+    /**
+     * A node that another step takes amid its drain is drained again when it is back. If it never
+     * will be, the roll ends there: the cluster may not bear the next one.
+     */
     private void replaceBinary(
             Location node, ClusterVersion version, Firing firing, Runnable next) {
         DisruptedNode taken = new DisruptedNode(node);
@@ -349,9 +361,21 @@ final class NodeVerbs {
                 boot(node.machine(), Optional.of(version), firing, next);
             } else {
                 Each again = (machine, done) -> replaceBinary(node, version, firing, next);
-                waiting.until(() -> taken.isBackOrShutOut() || isOver.getAsBoolean(), () -> {
-                    if (!isOver.getAsBoolean()) {
+                BooleanSupplier isSettled = () -> taken.isBackOrShutOut()
+                        || isOver.getAsBoolean()
+                        || startJudge.isLost(node.machine(), firing);
+                waiting.until(isSettled, () -> {
+                    if (isOver.getAsBoolean()) {
+                        return;
+                    }
+                    if (taken.isBackOrShutOut()) {
                         withinBudget(List.of(node), firing, again);
+                    } else {
+                        firing.missed(
+                                StepOutcome.Ending.IN_PART,
+                                "it ends at " + node.machine().name()
+                                        + ", which nothing brings back");
+                        firing.progress().complete();
                     }
                 });
             }

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Refusal;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
@@ -14,6 +15,7 @@ import io.biplane.testbed.runner.step.Waiting;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -22,14 +24,28 @@ final class StartJudge {
     private final World world;
     private final Waiting waiting;
     private final Starts starts;
+    /** Whether something may start or decommission a node while a step is not over. */
+    private final BiPredicate<SimNode, TimelineStep> isWorthWaiting;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
-    StartJudge(World world, Waiting waiting, Starts starts, BooleanSupplier isOver) {
+    StartJudge(
+            World world,
+            Waiting waiting,
+            Starts starts,
+            BiPredicate<SimNode, TimelineStep> isWorthWaiting,
+            BooleanSupplier isOver) {
+        this.isWorthWaiting = isWorthWaiting;
         this.world = world;
         this.waiting = waiting;
         this.starts = starts;
         this.isOver = isOver;
+    }
+
+    /** Whether a node is down or drained, and stays so for as long as a step waits for it. */
+    boolean isLost(SimNode node, Firing firing) {
+        return (!node.isRunning() || node.isAskedToDrain())
+                && !isWorthWaiting.test(node, firing.step());
     }
 
     /** Goes on when the nodes, which have just been started, are up or will not be. */

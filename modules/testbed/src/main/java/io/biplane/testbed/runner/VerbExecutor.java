@@ -2,7 +2,6 @@ package io.biplane.testbed.runner;
 
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.FaultBudget;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
@@ -195,7 +194,8 @@ final class VerbExecutor {
                 world.scenario().environment().slackNanos(),
                 world.simulation()::nowNanos,
                 this::underFaults);
-        StartJudge judge = new StartJudge(world, waiting, starts, () -> isOver);
+        StartJudge judge =
+                new StartJudge(world, waiting, starts, this::isWorthWaiting, () -> isOver);
         NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, judge, () -> isOver);
         this.lasting =
                 new LastingFaults(world, new SelfEnded(world, judge), disruptions, starts, waiting);
@@ -206,17 +206,12 @@ final class VerbExecutor {
     }
 
     private Set<String> underFaults() {
-        Set<String> machines = new TreeSet<>(lasting.hindered(remedies::endFault));
-        machines.addAll(disruptions.kept(remedies::bringBack));
-        lasting.hindered(step -> step.verb() instanceof MachineFault.Pause).stream()
-                .filter(remedies::mayEndPause)
-                .forEach(machines::add);
-        world.clusters().nodes().stream()
-                .filter(node -> !node.isRunning())
-                .map(SimNode::name)
-                .filter(remedies::mayStart)
-                .forEach(machines::add);
-        return machines;
+        return lasting.underFaults(remedies);
+    }
+
+    private boolean isWorthWaiting(SimNode node, TimelineStep waiter) {
+        return remedies.mayDecommission(node.name(), waiter)
+                || lasting.underFaults(remedies.notBehind(waiter)).contains(node.name());
     }
 
     /** Begins a step; what it does goes on in virtual time. */

@@ -1,14 +1,19 @@
 package io.biplane.testbed.runner.step;
 
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What is still to come in a run that ends faults: steps of its file, and quiet windows. */
@@ -22,6 +27,38 @@ public final class PendingRemedies {
         this.written = scenario.timeline();
         this.pending = new ArrayList<>(written);
         this.quietWindows = scenario.budget().quiet().size();
+    }
+
+    private PendingRemedies(PendingRemedies all, List<TimelineStep> pending) {
+        this.written = all.written;
+        this.pending = pending;
+        this.quietWindows = all.quietWindows;
+    }
+
+    /** What can still come while a step is not over: nothing that comes {@code after} it. */
+    public PendingRemedies notBehind(TimelineStep step) {
+        return new PendingRemedies(this, notBehind(step, pending));
+    }
+
+    /** Whether the node of a machine may have left, or leave, before a step is over. */
+    public boolean mayDecommission(String machine, TimelineStep step) {
+        return notBehind(step, written).stream()
+                .anyMatch(other -> other.verb() instanceof AdminVerb.Decommission leave
+                        && mayMean(leave.nodes(), machine));
+    }
+
+    private static List<TimelineStep> notBehind(TimelineStep step, List<TimelineStep> steps) {
+        List<TimelineStep> left = new ArrayList<>(steps);
+        Deque<TimelineStep> open = new ArrayDeque<>(List.of(step));
+        while (!open.isEmpty()) {
+            TimelineStep awaited = open.remove();
+            Predicate<TimelineStep> follows =
+                    other -> other.trigger() instanceof StepTrigger.After after
+                            && awaited.isCalled(after.stepId());
+            left.stream().filter(follows).forEach(open::add);
+            left.removeIf(follows);
+        }
+        return left;
     }
 
     /** A step fires now. */

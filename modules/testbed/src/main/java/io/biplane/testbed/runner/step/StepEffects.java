@@ -102,7 +102,12 @@ public final class StepEffects {
         }
         // A node without a process can still lose its power, with what was not synced.
         if (verb instanceof ProcessVerb.Wipe || verb instanceof ProcessVerb.PowerOff) {
-            return when(!clusters.nodes().contains(node), node.name() + " has no node");
+            boolean isOff = verb instanceof ProcessVerb.PowerOff && !node.host().isPowered();
+            return when(!clusters.nodes().contains(node), node.name() + " has no node")
+                    .or(() -> when(isOff, node.name() + " is switched off already"));
+        }
+        if (verb instanceof ProcessVerb.Kill && node.endedItself().isPresent()) {
+            return Optional.empty(); // it is kept down
         }
         return verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
     }
