@@ -5,27 +5,29 @@ import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.fault.HostFaults;
 import io.biplane.kernel.loop.EventLoop;
 
+import java.math.BigDecimal;
+
 /**
  * A machine's wall clock: virtual time plus an offset, running too fast or too slow. Timers are not
  * affected: they run on the monotonic clock, as on a real machine.
  */
 public final class MachineClock {
-    private static final long MILLION = 1_000_000;
+    private static final long BILLION = 1_000_000_000;
 
     private final EventLoop loop;
     private final HostFaults faults;
     private final long epochNanos;
     /** What the clock showed at {@link #anchorAtNanos}. */
     private long anchorWallNanos;
-    /** Virtual instant since when {@link #driftPpm} applies. */
+    /** Virtual instant since when {@link #driftPpb} applies. */
     private long anchorAtNanos;
     /**
-     * Parts per million by which the clock runs fast (positive) or slow: its own drift and the
+     * Parts per billion by which the clock runs fast (positive) or slow: its own drift and the
      * faults'.
      */
-    private long driftPpm;
+    private long driftPpb;
     /** Drift without any fault. */
-    private long ownDriftPpm;
+    private long ownDriftPpb;
 
     private Wrong wrong = new Wrong(0, 0, 0);
 
@@ -33,10 +35,10 @@ public final class MachineClock {
      * What the faults in force do to the clock.
      *
      * @param offsetNanos by how much they have set it wrong
-     * @param ppm their part of its drift
+     * @param ppb their part of its drift
      * @param gainedNanos what that part has come to at {@link #anchorAtNanos}
      */
-    private record Wrong(long offsetNanos, long ppm, long gainedNanos) {}
+    private record Wrong(long offsetNanos, long ppb, long gainedNanos) {}
 
     /**
      * A clock that shows {@code epochNanos} at virtual instant 0 and runs true.
@@ -54,14 +56,18 @@ public final class MachineClock {
     /** What the clock shows, nanoseconds since 1970. */
     public long wallNanos() {
         long elapsed = loop.nowNanos() - anchorAtNanos;
-        if (driftPpm == 0) {
+        if (driftPpb == 0) {
             return anchorWallNanos + elapsed;
         }
-        return anchorWallNanos + elapsed + gained(elapsed, driftPpm);
+        return anchorWallNanos + elapsed + gained(elapsed, driftPpb);
     }
 
-    private static long gained(long elapsedNanos, long ppm) {
-        return elapsedNanos / MILLION * ppm + elapsedNanos % MILLION * ppm / MILLION;
+    private static long gained(long elapsedNanos, long ppb) {
+        return elapsedNanos / BILLION * ppb + elapsedNanos % BILLION * ppb / BILLION;
+    }
+
+    private static long ppb(double ppm) {
+        return Math.round(ppm * 1_000);
     }
 
     /** Moves the clock by {@code nanos} at once, forwards or backwards. */
@@ -71,8 +77,8 @@ public final class MachineClock {
     }
 
     private void move(long nanos) {
-        long gainedNanos = gained(loop.nowNanos() - anchorAtNanos, wrong.ppm());
-        wrong = new Wrong(wrong.offsetNanos(), wrong.ppm(), wrong.gainedNanos() + gainedNanos);
+        long gainedNanos = gained(loop.nowNanos() - anchorAtNanos, wrong.ppb());
+        wrong = new Wrong(wrong.offsetNanos(), wrong.ppb(), wrong.gainedNanos() + gainedNanos);
         anchorWallNanos = wallNanos() + nanos;
         anchorAtNanos = loop.nowNanos();
     }
@@ -86,29 +92,31 @@ public final class MachineClock {
      * Sets the clock's own drift: it runs fast (positive) or slow by parts per million, less than a
      * million. For a drift that ends again, see {@link HostFault.ClockDrift}.
      */
-    public void drift(long ppm) {
+    public void drift(double ppm) {
         if (Math.abs(ppm) >= HostFault.DRIFT_PPM_LIMIT) {
             throw new IllegalArgumentException("drift must be below a million ppm, is " + ppm);
         }
-        loop.trace().aside(loop.nowNanos(), faults.host(), "clock drifts, in ppm", ppm);
-        ownDriftPpm = ppm;
+        loop.trace().aside(loop.nowNanos(), faults.host(), "clock drifts, in ppm", Math.round(ppm));
+        ownDriftPpb = ppb(ppm);
         settle();
     }
 
     private void faultsChanged() {
         long offsetBefore = wrong.offsetNanos();
-        long driftBefore = driftPpm;
+        long driftBefore = driftPpb;
         settle();
         if (wrong.offsetNanos() != offsetBefore) {
-            note("clock.offset", wrong.offsetNanos());
+            note("clock.offset", Long.toString(wrong.offsetNanos()));
         }
-        if (driftPpm != driftBefore) {
-            note("clock.drift", driftPpm);
+        if (driftPpb != driftBefore) {
+            note(
+                    "clock.drift",
+                    BigDecimal.valueOf(driftPpb, 3).stripTrailingZeros().toPlainString());
         }
     }
 
-    private void note(String kind, long value) {
-        loop.trace().fault(loop.nowNanos(), faults.host(), kind, Long.toString(value));
+    private void note(String kind, String value) {
+        loop.trace().fault(loop.nowNanos(), faults.host(), kind, value);
     }
 
     private void settle() {
@@ -116,20 +124,20 @@ public final class MachineClock {
         for (HostFault.ClockOffset offset : faults.of(HostFault.ClockOffset.class)) {
             offsetNanos += offset.nanos();
         }
-        long ppm = ownDriftPpm;
+        long ppb = ownDriftPpb;
         for (HostFault.ClockDrift drift : faults.of(HostFault.ClockDrift.class)) {
-            ppm += drift.ppm();
+            ppb += ppb(drift.ppm());
         }
-        long limit = HostFault.DRIFT_PPM_LIMIT - 1;
-        ppm = Math.max(-limit, Math.min(limit, ppm));
+        long limit = ppb(HostFault.DRIFT_PPM_LIMIT - 1);
+        ppb = Math.max(-limit, Math.min(limit, ppb));
         // Only then: each jump rounds what the drift has gained so far to whole nanoseconds.
-        if (offsetNanos != wrong.offsetNanos() || ppm != driftPpm) {
+        if (offsetNanos != wrong.offsetNanos() || ppb != driftPpb) {
             move(offsetNanos - wrong.offsetNanos());
             // What a drift has gained goes with it: the clock is set right, as NTP would do.
-            long gainedNanos = ppm == driftPpm ? wrong.gainedNanos() : gainedByDrifts();
+            long gainedNanos = ppb == driftPpb ? wrong.gainedNanos() : gainedByDrifts();
             move(gainedNanos - wrong.gainedNanos());
-            wrong = new Wrong(offsetNanos, ppm - ownDriftPpm, gainedNanos);
-            driftPpm = ppm;
+            wrong = new Wrong(offsetNanos, ppb - ownDriftPpb, gainedNanos);
+            driftPpb = ppb;
         }
     }
 
@@ -137,7 +145,7 @@ public final class MachineClock {
         long nanos = 0;
         for (ActiveFault active : faults.active()) {
             if (active.fault() instanceof HostFault.ClockDrift drift) {
-                nanos += gained(loop.nowNanos() - active.sinceNanos(), drift.ppm());
+                nanos += gained(loop.nowNanos() - active.sinceNanos(), ppb(drift.ppm()));
             }
         }
         return nanos;
@@ -145,12 +153,12 @@ public final class MachineClock {
 
     /** By how much it is ahead now without any fault, by its own offset and drift; nanoseconds. */
     public long ownOffsetNanos() {
-        long byDrifts = wrong.gainedNanos() + gained(loop.nowNanos() - anchorAtNanos, wrong.ppm());
+        long byDrifts = wrong.gainedNanos() + gained(loop.nowNanos() - anchorAtNanos, wrong.ppb());
         return wallNanos() - epochNanos - loop.nowNanos() - wrong.offsetNanos() - byDrifts;
     }
 
     /** Drift now, with what the faults add, parts per million. */
-    public long driftPpm() {
-        return driftPpm;
+    public double driftPpm() {
+        return driftPpb / 1e3;
     }
 }

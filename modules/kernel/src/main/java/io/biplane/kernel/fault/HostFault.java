@@ -104,9 +104,9 @@ public sealed interface HostFault {
      * The wall clock runs fast (positive) or slow, on top of its own drift. Several add up. When it
      * ends, the clock is set right by what it has gained or lost meanwhile.
      *
-     * @param ppm parts per million, less than a million either way
+     * @param ppm parts per million, less than a million either way; thousandths count
      */
-    record ClockDrift(long ppm) implements HostFault {
+    record ClockDrift(double ppm) implements HostFault {
         public ClockDrift {
             if (Math.abs(ppm) >= DRIFT_PPM_LIMIT) {
                 throw new IllegalArgumentException("drift must be below a million ppm, is " + ppm);

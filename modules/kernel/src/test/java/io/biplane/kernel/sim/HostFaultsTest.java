@@ -147,6 +147,14 @@ class HostFaultsTest {
     }
 
     @Test
+    void when_aDriftHasAFraction_then_theClockGainsThatToo() {
+        long before = host.clock().wallNanos();
+        host.begin(new HostFault.ClockDrift(1.5));
+        simulation.runUntil(2_000 * MS);
+        assertThat(host.clock().wallNanos() - before).isEqualTo(2_000 * MS + 3_000);
+    }
+
+    @Test
     void when_aClocksFaultIsOver_then_itHasItsOwnDriftAgain() {
         host.clock().drift(4_000);
         begin(new HostFault.ClockDrift(1_000), 1_000, 2_000);

@@ -408,7 +408,7 @@ final class FaultVerbs {
     void skewClock(MachineFault.ClockSkew skew, Firing firing) {
         lasting.clocksWrong(
                 firing,
-                of(firing).begin(new HostFault.ClockDrift((long) skew.driftPpm()), firing.nodes()));
+                of(firing).begin(new HostFault.ClockDrift(skew.driftPpm()), firing.nodes()));
     }
 
     void jumpClock(MachineFault.ClockJump jump, Firing firing) {

@@ -407,9 +407,12 @@ final class World {
             if (offsetMax > 0) {
                 host.clock().offset(clocks("offset", host).between(-offsetMax, offsetMax));
             }
-            long driftMax = (long) scenario.environment().clocks().driftPpmMax();
+            double driftMax = scenario.environment().clocks().driftPpmMax();
             if (driftMax > 0) {
-                host.clock().drift(clocks("drift", host).between(-driftMax, driftMax));
+                // Whole ppm within a whole bound, as a range of the language is drawn.
+                double steps = driftMax == Math.rint(driftMax) ? 1 : 1_000;
+                long most = Math.round(driftMax * steps);
+                host.clock().drift(clocks("drift", host).between(-most, most) / steps);
             }
         });
     }

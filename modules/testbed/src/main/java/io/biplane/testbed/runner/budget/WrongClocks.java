@@ -22,7 +22,7 @@ final class WrongClocks {
     private final List<Drift> drifts = new ArrayList<>();
 
     /** A drift that has begun on a machine, and what it comes to by its end. */
-    private record Drift(String machine, long ppm, long gainNanos) {}
+    private record Drift(String machine, double ppm, long gainNanos) {}
 
     WrongClocks(Scenario scenario) {
         this.limits = scenario.environment().clocks().limits();
@@ -70,7 +70,7 @@ final class WrongClocks {
     /** A step begins on a machine. */
     void begins(String machine, TimelineStep step, long atNanos) {
         if (step.verb() instanceof MachineFault.ClockSkew skew) {
-            drifts.add(0, new Drift(machine, (long) skew.driftPpm(), moreNanos(step, atNanos)));
+            drifts.add(0, new Drift(machine, skew.driftPpm(), moreNanos(step, atNanos)));
         }
     }
 

@@ -356,8 +356,8 @@ public final class StepEffects {
             return when(jump.byNanos() == 0, "its 'by' is 0s");
         }
         return when(
-                verb instanceof MachineFault.ClockSkew skew && (long) skew.driftPpm() == 0,
-                "its 'drift' is below 1ppm");
+                verb instanceof MachineFault.ClockSkew skew && Math.abs(skew.driftPpm()) < 0.001,
+                "its 'drift' is below 0.001ppm");
     }
 
     /** Whether a side names a node itself, and not by a role or a group. */
