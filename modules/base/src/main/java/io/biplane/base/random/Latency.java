@@ -10,6 +10,9 @@ public sealed interface Latency {
     /** The least value that can come. */
     long leastNanos();
 
+    /** The greatest value that can come; {@link Long#MAX_VALUE} if there is none. */
+    long mostNanos();
+
     /** The mean of many. */
     long meanNanos();
 
@@ -35,6 +38,11 @@ public sealed interface Latency {
         }
 
         @Override
+        public long mostNanos() {
+            return nanos;
+        }
+
+        @Override
         public long meanNanos() {
             return nanos;
         }
@@ -54,6 +62,11 @@ public sealed interface Latency {
         @Override
         public long leastNanos() {
             return minNanos;
+        }
+
+        @Override
+        public long mostNanos() {
+            return maxNanos;
         }
 
         @Override
@@ -86,6 +99,11 @@ public sealed interface Latency {
         public long leastNanos() {
             return Math.max(0, meanNanos - 3 * deviationNanos);
         }
+
+        @Override
+        public long mostNanos() {
+            return meanNanos + 3 * deviationNanos;
+        }
     }
 
     /** Exponential, as the wait in a queue with random arrivals: most are short, a few long. */
@@ -102,6 +120,11 @@ public sealed interface Latency {
         @Override
         public long leastNanos() {
             return 0;
+        }
+
+        @Override
+        public long mostNanos() {
+            return Long.MAX_VALUE;
         }
     }
 
@@ -124,6 +147,11 @@ public sealed interface Latency {
         @Override
         public long leastNanos() {
             return Math.min(usualNanos, otherNanos);
+        }
+
+        @Override
+        public long mostNanos() {
+            return Math.max(usualNanos, otherNanos);
         }
 
         @Override

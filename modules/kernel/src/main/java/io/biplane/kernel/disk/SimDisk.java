@@ -58,7 +58,7 @@ public final class SimDisk {
 
     /** The disk's own, without any fault. */
     private long capacityBytes;
-    /** Latencies that stand in place of the disk's own; none when no fault slows it. */
+    /** Latencies that count where longer than the disk's own; none when no fault slows it. */
     private List<HostFault.SlowDisk> slowing = List.of();
     /** What all volumes hold. */
     private long usedBytes;
@@ -169,7 +169,8 @@ public final class SimDisk {
         for (HostFault.SlowDisk slow : slowing) {
             longest = Math.max(longest, slow.sync().draw(random));
         }
-        return longest;
+        Latency own = device.sync();
+        return longest >= own.mostNanos() ? longest : Math.max(longest, own.draw(random));
     }
 
     /** Something the device does for a process. */

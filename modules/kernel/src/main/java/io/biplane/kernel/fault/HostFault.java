@@ -68,8 +68,8 @@ public sealed interface HostFault {
     }
 
     /**
-     * A disk sync takes this long, in place of the disk's own latency. Of several, each sync takes
-     * the longest that is drawn.
+     * A disk sync takes this long, or the disk's own latency if that is longer. Of several, each
+     * sync takes the longest that is drawn.
      */
     record SlowDisk(Latency sync) implements HostFault {}
 

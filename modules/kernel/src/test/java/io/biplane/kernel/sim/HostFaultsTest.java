@@ -61,6 +61,14 @@ class HostFaultsTest {
     }
 
     @Test
+    void when_aSlowDiskDrawsLessThanTheDiskTakes_then_theSyncIsNoFaster() {
+        syncAt(20);
+        begin(new HostFault.SlowDisk(Latency.fixed(MS)), 10, 100);
+        simulation.runUntil(300 * MS);
+        assertThat(syncedAtMillis).containsExactly(22L);
+    }
+
+    @Test
     void when_oneOfTwoPausesEnds_then_theProcessStandsStillUntilTheOther() {
         List<Long> heard = new ArrayList<>();
         host.boot(services -> Actors.onText(text -> heard.add(services.monotonicNanos() / MS)));

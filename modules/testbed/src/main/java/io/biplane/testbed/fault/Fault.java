@@ -60,7 +60,7 @@ public final class Fault {
         return this;
     }
 
-    /** False while a fault that consists in bursts alone has had none. */
+    /** False while a fault that consists in bursts or in collections alone has had none. */
     public boolean hasActed() {
         return hasActed.getAsBoolean();
     }

@@ -174,6 +174,8 @@ public final class Faults {
                         simulation, host, pause, interval, random("collections." + host.name())))
                 .toList();
         collectors.addAll(collections);
+        fault.actsOnlyIf(
+                () -> factor > 1 || collections.stream().anyMatch(GarbageCollections::hasStopped));
         return fault.onEnd(() -> {
             collections.forEach(GarbageCollections::end);
             collectors.removeAll(collections);

@@ -20,6 +20,7 @@ final class GarbageCollections {
     private final SimRandom random;
     private Optional<ActiveFault> present = Optional.empty();
     private boolean isOver;
+    private boolean hasStopped;
 
     GarbageCollections(
             Simulation simulation,
@@ -39,10 +40,13 @@ final class GarbageCollections {
         if (isOver) {
             return;
         }
-        if (host.isRunning()) {
+        boolean isRunning = host.isRunning();
+        if (isRunning) {
             present = Optional.of(host.pause());
         }
-        simulation.after(pause.draw(random), this::goOn);
+        long pauseNanos = pause.draw(random);
+        hasStopped |= isRunning && pauseNanos > 0;
+        simulation.after(pauseNanos, this::goOn);
     }
 
     private void goOn() {
@@ -54,6 +58,11 @@ final class GarbageCollections {
     /** Whether one is under way on that machine. */
     boolean isStopping(String machine) {
         return present.isPresent() && host.name().equals(machine);
+    }
+
+    /** Whether a process has stood still for one. */
+    boolean hasStopped() {
+        return hasStopped;
     }
 
     /** The last one is over, and no other comes. */

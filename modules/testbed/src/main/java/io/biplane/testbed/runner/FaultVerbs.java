@@ -122,11 +122,17 @@ final class FaultVerbs {
                                 slow.lossFraction(),
                                 slow.burstNanos(),
                                 slow.bytesPerSecond()));
+        beganByChance(
+                firing,
+                fault,
+                "no burst came: give it more time, more 'loss' or a shorter 'burst'");
+    }
+
+    /** @param otherwise what is said if it has not acted by its end */
+    private void beganByChance(Firing firing, Fault fault, String otherwise) {
         lasting.atItsEnd(firing, () -> {
             if (!fault.hasActed()) {
-                firing.missed(
-                        StepOutcome.Ending.NO_EFFECT,
-                        "no burst came: give it more time, more 'loss' or a shorter 'burst'");
+                firing.missed(StepOutcome.Ending.NO_EFFECT, otherwise);
             }
         });
         lasting.began(firing, fault);
@@ -184,9 +190,10 @@ final class FaultVerbs {
     }
 
     void pressHeap(MachineFault.HeapPressure verb, Firing firing) {
-        lasting.began(
+        beganByChance(
                 firing,
-                of(firing).pressHeap(firing.nodes(), verb.pause(), verb.interval(), verb.factor()));
+                of(firing).pressHeap(firing.nodes(), verb.pause(), verb.interval(), verb.factor()),
+                "its 'factor' is 1, and no collection stopped a process");
     }
 
     void stallActor(MachineFault.StallActor verb, Firing firing) {
@@ -228,7 +235,8 @@ final class FaultVerbs {
 
     void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
         Latency own = world.scenario().environment().disk().sync();
-        if (slow.sync().meanNanos() <= own.meanNanos()) {
+        if (slow.sync().meanNanos() <= own.meanNanos()
+                && slow.sync().mostNanos() <= own.mostNanos()) {
             firing.nodes()
                     .forEach(node -> firing.missed(
                             StepOutcome.Ending.NO_EFFECT,
