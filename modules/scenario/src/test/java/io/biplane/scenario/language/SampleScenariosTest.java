@@ -104,6 +104,19 @@ class SampleScenariosTest {
         assertThat(file.expanded(1)).containsPattern("factor: 1\\.[2-8]");
     }
 
+    @Test
+    void when_aFactorIsDrawnFromOne_then_itIsAboveOne() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("x.yaml", """
+                scenario: x
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 2s, slow_cpu: { node: n1, factor: 1..2 } }]
+                """, Overrides.NONE);
+
+        for (int seed = 1; seed <= 20; seed++) {
+            assertThat(file.expanded(seed)).containsPattern("factor: (1\\.[0-9]?[1-9]|2)\\b");
+        }
+    }
+
     /** What is left out of it holds by default, so that nothing is lost. */
     @ParameterizedTest
     @MethodSource("files")

@@ -228,7 +228,7 @@ public final class Quantities {
                     }
                     return Double.parseDouble(text);
                 },
-                Optional.of(Quantities::drawNumber));
+                Optional.of(Quantities::drawFactor));
     }
 
     private static long signedDuration(String text) throws BadValue {
@@ -342,6 +342,11 @@ public final class Quantities {
                         .stripTrailingZeros()
                         .toPlainString()
                 + "%";
+    }
+
+    /** A factor of 1 does nothing, so a range that begins there is drawn above it. */
+    private static String drawFactor(Double from, Double to, SimRandom random) throws BadValue {
+        return drawNumber(from == 1 ? Math.min(1.01, to) : from, to, random);
     }
 
     /** A whole one between whole ends; otherwise in hundredths, or as fine as an end is written. */
