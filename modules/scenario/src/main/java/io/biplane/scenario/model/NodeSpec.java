@@ -26,7 +26,8 @@ public record NodeSpec(String name, String region, String zone, boolean isSpare)
             return named.node().equals(prefix + name);
         }
         if (target instanceof Target.OfPlace place) {
-            return isIn(place);
+            return isIn(place)
+                    && (place.cluster().isEmpty() || prefix.equals(place.cluster() + "."));
         }
         return target instanceof Target.Group group
                 && group.kind() == Target.GroupKind.ALL_NODES

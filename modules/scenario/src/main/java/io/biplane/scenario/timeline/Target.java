@@ -18,7 +18,7 @@ public sealed interface Target {
         return !(this instanceof Named named) || named.node().equals(machine);
     }
 
-    /** Whether its words say that it lies in that one of several clusters. */
+    /** Whether it surely lies in that one of several clusters. */
     default boolean isIn(String cluster) {
         Object named = this instanceof OfRange role ? role.range() : this;
         return named.toString().startsWith(cluster + ".");
@@ -48,8 +48,23 @@ public sealed interface Target {
         }
     }
 
-    /** The node whose session serves a client: {@code gateway(kv-3)}. */
-    record Gateway(String load, int clientNumber, SourcePosition position) implements Target {
+    /**
+     * The node whose session serves a client: {@code gateway(kv-3)}.
+     *
+     * @param cluster that of the load; empty where there is only one, or it is not known
+     */
+    record Gateway(String cluster, String load, int clientNumber, SourcePosition position)
+            implements Target {
+        @Override
+        public boolean isIn(String other) {
+            return cluster.equals(other);
+        }
+
+        @Override
+        public boolean mayBeIn(String other) {
+            return cluster.isEmpty() || isIn(other);
+        }
+
         @Override
         public String toString() {
             return "gateway(" + load + "-" + clientNumber + ")";
@@ -64,8 +79,23 @@ public sealed interface Target {
         }
     }
 
-    /** All nodes of a region or zone: {@code region(us-east)}. */
-    record OfPlace(PlaceKind kind, String place, SourcePosition position) implements Target {
+    /**
+     * All nodes of a region or zone: {@code region(us-east)}.
+     *
+     * @param cluster the one that its verb is about; empty: the nodes of all are meant
+     */
+    record OfPlace(String cluster, PlaceKind kind, String place, SourcePosition position)
+            implements Target {
+        @Override
+        public boolean isIn(String other) {
+            return cluster.equals(other);
+        }
+
+        @Override
+        public boolean mayBeIn(String other) {
+            return cluster.isEmpty() || isIn(other);
+        }
+
         @Override
         public String toString() {
             return kind.name().toLowerCase(Locale.ROOT) + "(" + place + ")";

@@ -38,6 +38,25 @@ final class StepsOfClustersTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            crash_sql_server: { node: gateway(kv-1), virtual_cluster: e.main } | is of another cluster
+            crash_sql_server: { node: gateway(kv-1), virtual_cluster: w.main } |
+            crash_sql_server: { node: region(c), virtual_cluster: e.main }     | is of another cluster
+            crash_sql_server: { node: region(b), virtual_cluster: e.main }     |
+            upgrade_binary: { node: gateway(kv-1), version: "25.2" }           | 25.2 is no upgrade
+            stall_actor: { node: gateway(kv-1), actor: virtual-clusters/second/kv-client } | no virtual cluster 'second'
+            """)
+    void a_gateway_and_a_place_lie_in_clusters(String step, String expected) {
+        expect("""
+                clusters:
+                  e: { nodes: 3, version: "24.3", regions: [a, b], virtual_clusters: { main: {}, second: {} } }
+                  w: { nodes: 3, version: "25.2", regions: [b, c] }
+                load: { kv: { workload: kv, cluster: w } }
+                timeline: [{ at: 1s, %s }]
+                """.formatted(step), expected);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {

@@ -281,7 +281,7 @@ final class TargetResolver {
             return List.of(Loads.hostOf(clients.load()));
         }
         if (target instanceof Target.OfPlace place) {
-            return names(clusters.nodes().stream()
+            return names(nodesOf(place.cluster()).stream()
                     .filter(node -> Spares.isPlaceOf(node, place))
                     .toList());
         }
@@ -327,15 +327,13 @@ final class TargetResolver {
 
     /** Those among which a group is found: of its cluster, or of all; none is decommissioned. */
     List<SimNode> membersOf(Target.Group group) {
-        return nodesOf(group).stream()
+        return nodesOf(group.cluster()).stream()
                 .filter(node -> node.location().isMember())
                 .toList();
     }
 
-    private List<SimNode> nodesOf(Target.Group group) {
-        return group.cluster().isEmpty()
-                ? clusters.nodes()
-                : clusters.named(group.cluster()).nodes();
+    private List<SimNode> nodesOf(String cluster) {
+        return cluster.isEmpty() ? clusters.nodes() : clusters.named(cluster).nodes();
     }
 
     private List<String> group(Target.Group group, Others others, Draw draw) {
@@ -344,7 +342,7 @@ final class TargetResolver {
             case ALL_NODES -> names(membersOf(group));
             // A decommissioned node may still run, and has to be on some side of a cut.
             case OTHERS ->
-                names(nodesOf(group).stream()
+                names(nodesOf(group.cluster()).stream()
                         .filter(node -> !named.contains(node.name()))
                         .toList());
             case ANY_NODE -> draw.of(facing(group, others), 1, named);

@@ -99,6 +99,17 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
         return !areSeveral() || target.mayBeIn(cluster.cluster());
     }
 
+    /** Whether a target has nodes in another cluster, and none in this one. */
+    boolean liesInAnother(Target target, String cluster) {
+        List<String> having = bound.stream()
+                .filter(spec -> target instanceof Target.OfPlace place
+                        ? areSound() && spec.nodes().stream().anyMatch(node -> node.isIn(place))
+                        : target.isIn(spec.name()))
+                .map(ClusterSpec::name)
+                .toList();
+        return !having.isEmpty() && !having.contains(cluster);
+    }
+
     /** Those to whose nodes a verb may come down. */
     List<ClusterNames> mayBeTouchedBy(Verb verb) {
         return names.stream()

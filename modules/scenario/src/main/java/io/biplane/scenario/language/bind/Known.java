@@ -194,7 +194,7 @@ record Known(
         } else if (written instanceof Target.Group group) {
             return group(group);
         } else if (written instanceof Target.Gateway gateway) {
-            checkClient(gateway);
+            return gateway(gateway);
         } else if (written instanceof Target.OfPlace place) {
             checkPlace(place);
         } else if (written instanceof Target.Clients) {
@@ -240,7 +240,7 @@ record Known(
                 : written;
     }
 
-    private void checkClient(Target.Gateway gateway) {
+    private Target gateway(Target.Gateway gateway) {
         Optional<LoadSpec> load = checkLoad(gateway.load(), gateway.position());
         if (load.isPresent() && gateway.clientNumber() > load.get().clients()) {
             context.report(
@@ -249,6 +249,9 @@ record Known(
                     "load '" + gateway.load() + "' has " + load.get().clients()
                             + " clients, so there is no client " + gateway.clientNumber());
         }
+        String cluster = load.map(own -> prefix(own.virtualCluster())).orElse("");
+        return new Target.Gateway(
+                cluster, gateway.load(), gateway.clientNumber(), gateway.position());
     }
 
     private void checkPlace(Target.OfPlace place) {
@@ -417,8 +420,8 @@ record Known(
     }
 
     /**
-     * Nodes for a verb that is about one cluster: a group is that cluster's, and nodes of another
-     * are reported.
+     * Nodes for a verb that is about one cluster: a group or a place is that cluster's, and nodes
+     * of another are reported.
      *
      * @param inCluster full name of something in that cluster
      */
@@ -428,24 +431,23 @@ record Known(
             return nodes;
         }
         for (Target target : nodes) {
-            String own = prefix(
-                    target instanceof Target.OfRange role
-                            ? role.range().toString()
-                            : target.toString());
-            boolean isOfAnother = !own.equals(cluster)
-                    && clusters.bound().stream().anyMatch(spec -> spec.name().equals(own));
-            if (isOfAnother) {
+            if (clusters.liesInAnother(target, cluster)) {
                 report(
                         target.position(),
                         "node '" + target + "' is of another cluster than '" + inCluster + "'",
                         "name a node of '" + cluster + "'");
             }
         }
-        return nodes.stream()
-                .map(target -> target instanceof Target.Group group
-                        ? new Target.Group(cluster, group.kind(), group.position())
-                        : target)
-                .toList();
+        return nodes.stream().map(target -> within(cluster, target)).toList();
+    }
+
+    private static Target within(String cluster, Target target) {
+        if (target instanceof Target.OfPlace place) {
+            return new Target.OfPlace(cluster, place.kind(), place.place(), place.position());
+        }
+        return target instanceof Target.Group group
+                ? new Target.Group(cluster, group.kind(), group.position())
+                : target;
     }
 
     private static String prefix(String fullName) {

@@ -149,7 +149,7 @@ public final class TargetText {
             return new Target.OfRange(RANGE_ROLES.get(word), range(argument), position);
         }
         if (PLACES.containsKey(word) && argument.matches(Names.NAME)) {
-            return new Target.OfPlace(PLACES.get(word), argument, position);
+            return new Target.OfPlace("", PLACES.get(word), argument, position);
         }
         if (word.equals("clients") && argument.matches(Names.NAME)) {
             return new Target.Clients(argument, position);
@@ -157,7 +157,7 @@ public final class TargetText {
         Matcher client = CLIENT.matcher(argument);
         if (word.equals("gateway") && client.matches()) {
             int number = Integer.parseInt(client.group(client.groupCount()));
-            return new Target.Gateway(client.group(1), number, position);
+            return new Target.Gateway("", client.group(1), number, position);
         }
         throw unknown(word, text);
     }
