@@ -95,6 +95,28 @@ final class IdleFaultsTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stop: n3          | after: s, kill: n3                              | 1
+            stop: n3          | at: 40s, pause: n3                              | 1
+            stop: n3          | at: 40s, slow_cpu: { node: n3, factor: 2 }      | 1
+            stop: n3          | at: 2s, kill: n3                                | 0
+            stop: n3          | after: s, kill: n2                              | 0
+            stop: n3          | after: s, power_off: n3                         | 0
+            stop: n3          | at: 20s, restart: all_nodes }, { at: 40s, kill: n3 | 0
+            stop: n3          | at: 20s, heal: s }, { at: 40s, kill: n3         | 0
+            stop: n3, for: 1s | after: s, kill: n3                              | 0
+            """)
+    void a_fault_of_a_stopped_node_is_noted(String stop, String steps, int notes) throws Exception {
+        String text = "scenario: s\nclusters: { e: { nodes: 3 } }\nhorizon: 60s\n"
+                + "timeline: [{ at: 1s, id: s, " + stop + " }, { " + steps + " }]";
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .extracting(Note::text)
+                .hasSize(notes)
+                .allMatch(note -> note.contains("does nothing to n3: step 's' has stopped it"));
+    }
+
     @Test
     void a_role_follows_its_node() throws Exception {
         String text = """

@@ -6,6 +6,7 @@ import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -14,10 +15,13 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Takes note of faults that count on a machine which has no node then: a spare one, or one whose
- * node has moved. No mistakes: another seed or variant of the file may have the nodes.
+ * node has moved or was stopped. No mistakes: another seed or variant of the file may have the
+ * nodes.
  *
  * @param beside other steps of the run, whose times are not known
  * @param mayWait whether a budget may put steps off, or hold them back for good
@@ -29,11 +33,69 @@ record IdleMachines(
         boolean mayWait,
         Clusters clusters,
         ReadContext context) {
+    /** A fault that comes sooner behind a stop may be meant for its drain. Our choice. */
+    private static final long DRAIN_NANOS = 30_000_000_000L;
+
     void check() {
         List<TimelineStep> moves = steps.stream()
                 .filter(step -> step.verb() instanceof ProcessVerb.MoveNode)
                 .toList();
         steps.forEach(step -> check(step, moves));
+        if (!mayWait) {
+            steps.stream()
+                    .filter(step -> step.verb() instanceof ProcessVerb.Stop
+                            && step.forNanos().isEmpty())
+                    .forEach(this::checkBehind);
+        }
+    }
+
+    /** Of the nodes that a stop names, and that nothing may start again. */
+    private void checkBehind(TimelineStep stop) {
+        for (Target stopped : stop.verb().sides().get(0)) {
+            String name = stopped.toString();
+            if (!(stopped instanceof Target.Named) || mayComeBack(name, stop)) {
+                continue;
+            }
+            String why = " does nothing to " + name + ": step '" + stop.id() + "' has stopped it";
+            for (TimelineStep step : steps) {
+                if (needsProcess(step.verb()) && isBehind(step, stop)) {
+                    step.verb().sides().get(0).stream()
+                            .filter(target -> target.toString().equals(name))
+                            .forEach(target -> note(
+                                    target.position(),
+                                    "'" + step.verb().name() + "'" + why,
+                                    "restart it in between"));
+                }
+            }
+        }
+    }
+
+    /** A loss of power or of the disk takes a node over, and starts it at its end. */
+    private boolean mayComeBack(String machine, TimelineStep stop) {
+        Predicate<Verb> mayStart = verb -> verb.effect() == Effect.BOOTS
+                || verb.effect() == Effect.REPLACES
+                || takesOver(verb);
+        return Stream.concat(steps.stream(), beside.stream())
+                .map(TimelineStep::verb)
+                .anyMatch(verb -> verb instanceof Remedy.Heal heal
+                        ? heal.stepId().filter(stop::isCalled).isPresent()
+                        : mayStart.test(verb)
+                                && verb.sides().get(0).stream()
+                                        .anyMatch(target -> target.mayBe(machine)));
+    }
+
+    private static boolean takesOver(Verb verb) {
+        return verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.Wipe;
+    }
+
+    private static boolean needsProcess(Verb verb) {
+        return verb.facts().fault() && verb.sides().size() == 1;
+    }
+
+    private boolean isBehind(TimelineStep step, TimelineStep stop) {
+        return step.trigger() instanceof StepTrigger.After after && stop.isCalled(after.stepId())
+                || stop.trigger() instanceof StepTrigger.At at
+                        && times.firesAt(step) >= at.atNanos() + DRAIN_NANOS;
     }
 
     private void check(TimelineStep step, List<TimelineStep> moves) {

@@ -51,8 +51,11 @@ final class NodeWalk {
     /**
      * A change of one node at one time: by a step's verb, or by what ends it after its {@code for}.
      */
-    private record Event(
-            long atNanos, String node, String word, Effect effect, TimelineStep step) {}
+    private record Event(long atNanos, String node, String word, Effect effect, TimelineStep step) {
+        boolean isEnd() {
+            return effect != step.verb().effect();
+        }
+    }
 
     private final List<TimelineStep> steps;
     private final ReadContext context;
@@ -79,7 +82,17 @@ final class NodeWalk {
         }
         List<Event> events = new ArrayList<>();
         steps.forEach(step -> events.addAll(events(step)));
-        events.sort(Comparator.comparingLong(Event::atNanos));
+        // As in a run, what ends at an instant ends first; but a resume finds its pause.
+        List<Event> resumes = events.stream()
+                .filter(event -> event.step().verb() instanceof Remedy.Resume)
+                .toList();
+        events.removeIf(event -> event.isEnd()
+                && event.effect() == Effect.RESUMES
+                && resumes.stream()
+                        .anyMatch(resume -> resume.atNanos() == event.atNanos()
+                                && resume.node().equals(event.node())));
+        events.sort(
+                Comparator.comparingLong(Event::atNanos).thenComparing(event -> !event.isEnd()));
         events.forEach(event -> apply(event, events));
     }
 
@@ -125,11 +138,10 @@ final class NodeWalk {
 
     private void apply(Event event, List<Event> all) {
         Status before = statuses.getOrDefault(event.node(), new Status(State.UP, "", 0));
-        boolean isEnd = event.effect() != event.step().verb().effect();
         if (before.state() == State.UNKNOWN) {
             return;
         }
-        if (isEnd && !before.step().equals(event.step().id())) {
+        if (event.isEnd() && !before.step().equals(event.step().id())) {
             return; // another step has had the node since
         }
         State after = switch (event.effect()) {

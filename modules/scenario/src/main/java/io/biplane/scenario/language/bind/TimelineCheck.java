@@ -68,7 +68,9 @@ final class TimelineCheck {
         Map<String, TimelineStep> beyond = new LinkedHashMap<>();
         steps.stream()
                 .filter(step -> times.firesAt(step) >= horizonNanos
-                        || step.trigger() instanceof StepTrigger.At && endOf(step) > horizonNanos)
+                        || step.trigger() instanceof StepTrigger.At
+                                && endOf(step) > horizonNanos
+                                && !isHealed(step))
                 .forEach(step -> beyond.merge(
                         step.group(),
                         step,
@@ -217,6 +219,18 @@ final class TimelineCheck {
     }
 
     private record Mistake(String message, String remedy) {}
+
+    /** Whether a {@code heal} of a fixed time ends it; one without a step starts no node. */
+    private boolean isHealed(TimelineStep fault) {
+        VerbFacts.Effect effect = fault.verb().effect();
+        boolean isRule = effect == VerbFacts.Effect.NONE || effect == VerbFacts.Effect.PAUSES;
+        return steps.stream()
+                .anyMatch(step -> step.verb() instanceof Remedy.Heal heal
+                        && heal.stepId().map(fault::isCalled).orElse(isRule)
+                        && step.trigger() instanceof StepTrigger.At at
+                        && at.atNanos() > times.firesAt(fault)
+                        && at.atNanos() < horizonNanos);
+    }
 
     private long endOf(TimelineStep step) {
         return times.firesAt(step) + step.forNanos().orElse(0);
