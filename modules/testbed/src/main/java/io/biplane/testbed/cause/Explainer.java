@@ -6,6 +6,8 @@ import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.measure.Calms;
+import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.Phase;
 
@@ -45,12 +47,14 @@ public final class Explainer {
     /**
      * Everything there is to say.
      *
+     * @param calms whose operations a step can catch under way
      * @param samples every operation that ended
      */
-    public Explanations explain(List<Phase> phases, List<RawSample> samples) {
+    public Explanations explain(
+            List<Phase> phases, List<Samples.Window> calms, List<RawSample> samples) {
         Neighbours neighbours = new Neighbours(reasons.facts(), samples);
         return new Explanations(
-                slowest(phases, neighbours),
+                slowest(phases, calms, neighbours),
                 outages(samples, neighbours),
                 wanted.stream().map(path -> explained("", path, neighbours)).toList());
     }
@@ -64,16 +68,20 @@ public final class Explainer {
                         reasons.of(path), own.load(), own.dueAtNanos(), own.doneAtNanos()));
     }
 
-    /** One a phase and load; an operation counts where it was due. */
-    private List<Explained> slowest(List<Phase> phases, Neighbours neighbours) {
+    /** One a phase and load; an operation counts where it does for bounds. */
+    private List<Explained> slowest(
+            List<Phase> phases, List<Samples.Window> calms, Neighbours neighbours) {
         List<Explained> slowest = new ArrayList<>();
+        long[] countsAt = paths.stream()
+                .map(OperationPath::operation)
+                .mapToLong(one -> Calms.countsAt(calms, one.dueAtNanos(), one.doneAtNanos()))
+                .toArray();
         for (Phase phase : phases) {
             Map<String, OperationPath> byLoad = new LinkedHashMap<>();
-            for (OperationPath path : paths) {
-                RawSample operation = path.operation();
-                if (operation.dueAtNanos() >= phase.fromNanos()
-                        && operation.dueAtNanos() < phase.untilNanos()) {
-                    byLoad.merge(operation.load(), path, Explainer::slower);
+            for (int i = 0; i < countsAt.length; i++) {
+                if (countsAt[i] >= phase.fromNanos() && countsAt[i] < phase.untilNanos()) {
+                    OperationPath path = paths.get(i);
+                    byLoad.merge(path.operation().load(), path, Explainer::slower);
                 }
             }
             byLoad.values().forEach(path -> slowest.add(explained(phase.name(), path, neighbours)));

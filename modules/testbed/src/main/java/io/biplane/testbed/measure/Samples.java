@@ -202,23 +202,7 @@ public final class Samples {
 
     /** The moment in the run that a sample belongs to. */
     private long countsAt(int sample) {
-        long due = dueAtNanos[sample];
-        int low = 0;
-        int high = calms.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            Window calm = calms.get(middle);
-            if (due < calm.fromNanos()) {
-                high = middle - 1;
-            } else if (due >= calm.untilNanos()) {
-                low = middle + 1;
-            } else {
-                boolean isCaught = calm.untilNanos() <= doneAtNanos[sample]
-                        && calm.untilNanos() - due < Silences.OUTAGE_NANOS_MIN;
-                return isCaught ? calm.untilNanos() : due;
-            }
-        }
-        return due;
+        return Calms.countsAt(calms, dueAtNanos[sample], doneAtNanos[sample]);
     }
 
     private Outcome outcome(int sample) {

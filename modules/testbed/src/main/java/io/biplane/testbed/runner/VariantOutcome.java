@@ -249,7 +249,10 @@ final class VariantOutcome {
     private Details details(MessageLog messages, Explainer explainer, List<Phase> phases) {
         List<RawSample> samples = rawSamples();
         return new Details(
-                samples, loads.history().events(), messages, explainer.explain(phases, samples));
+                samples,
+                loads.history().events(),
+                messages,
+                explainer.explain(phases, Phases.caught(faults, endNanos), samples));
     }
 
     /** In a strict run a step that did not happen as written is a broken check. */
