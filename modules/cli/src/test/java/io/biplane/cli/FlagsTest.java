@@ -351,6 +351,26 @@ class FlagsTest {
     }
 
     @Test
+    void when_aFailureIsReportedAnew_then_itsPositionIsThatOfTheFile_whileThatMakesTheSameRun()
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("never.yaml"), """
+                scenario: never
+                clusters: { e: { nodes: 1, storage: heap } }
+                timeline: [{ at: 100ms, slow_cpu: { node: n1, factor: 1 } }]
+                horizon: 1s
+                """);
+        assertThat(session().run("run", file.toString(), "--strict")).isEqualTo(1);
+        Path run = folder.resolve("store/latest").toRealPath();
+
+        assertThat(session().run("report", run.toString(), "--format", "junit")).isEqualTo(1);
+        assertThat(run.resolve("junit.xml")).content().contains(file + ":3:12");
+
+        Files.writeString(file, SMALL);
+        assertThat(session().run("report", run.toString(), "--format", "junit")).isEqualTo(1);
+        assertThat(run.resolve("junit.xml")).content().contains(">scenario.yaml:");
+    }
+
+    @Test
     void when_onlyOneReportIsWanted_then_theOthersStayAsTheyAre() throws Exception {
         run(session(), 0, "-q");
         Path run = folder.resolve("store/latest").toRealPath();

@@ -8,6 +8,7 @@ import io.biplane.cli.flags.Problems;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.RunDirectory;
+import io.biplane.cli.store.SourceFile;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.runner.api.ReportWriter;
@@ -64,7 +65,9 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() {
         List<ReportWriter> writers = writers();
         try {
-            RunDirectory past = RunDirectory.read(folder);
+            RunDirectory past = new SourceFile(
+                            RunDirectory.read(folder), folder.toRealPath(), environment)
+                    .withItsPositions();
             RepeatedRun repeated = new RepeatedRun(environment, past);
             RunResult result = repeated.run(
                     "to write its reports anew",

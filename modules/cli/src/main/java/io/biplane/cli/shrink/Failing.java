@@ -6,20 +6,17 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunDirectory;
+import io.biplane.cli.store.SourceFile;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.runner.api.ShellWord;
-
-import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What is known to fail, or thought to.
@@ -105,30 +102,15 @@ public record Failing(
 
     /**
      * The file that leaves to chance what was drawn for this run. That of a past run is known as
-     * long as it is where it was and makes the same run with that run's flags. Its path is taken
-     * from here, and from each folder above the run's, of which one is where that was begun.
+     * long as it is where it was and makes the same run with that run's flags.
      */
     public Optional<ScenarioFile> source(CliEnvironment environment) {
         if (recorded.isEmpty()) {
             return isExpanded ? Optional.empty() : Optional.of(file);
         }
-        return Stream.concat(
-                        Stream.of(Path.of("")),
-                        Stream.iterate(recorded.get().folder(), Objects::nonNull, Path::getParent))
-                .flatMap(from -> sourceAt(from.resolve(file.file()), environment).stream())
-                .findFirst();
-    }
-
-    private Optional<ScenarioFile> sourceAt(Path path, CliEnvironment environment) {
-        long seed = file.seed();
-        try {
-            ScenarioFlags had = ScenarioFlags.of(recorded.orElseThrow().line().arguments());
-            had.readWith(seed);
-            return Optional.of(had.load(path, environment))
-                    .filter(same -> same.expanded(seed).equals(file.expanded(seed)));
-        } catch (CommandFailure | CommandLine.ParameterException | InvalidScenario goneOrChanged) {
-            return Optional.empty();
-        }
+        Recorded past = recorded.get();
+        return new SourceFile(new RunDirectory(file, past.line()), past.folder(), environment)
+                .find();
     }
 
     Path defaultOut() {
