@@ -32,11 +32,15 @@ final class PhaseTable {
     /** Of each of them, in their order. */
     private final List<Map<String, Phase>> phases;
 
+    /** What its other phases are held against, by variant; thousands of rows ask for it. */
+    private final List<Optional<Phase>> usual;
+
     private final Html html;
 
     private PhaseTable(List<VariantResult> variants, Html html) {
         this.variants = variants;
         this.phases = variants.stream().map(one -> one.phasesAmong(variants)).toList();
+        this.usual = variants.stream().map(one -> one.traffic().usual()).toList();
         this.html = html;
     }
 
@@ -62,9 +66,9 @@ final class PhaseTable {
 
     /** Whether others are held against a phase. */
     private boolean isUsual(String name) {
-        return variants.stream()
-                .flatMap(variant -> variant.traffic().usual().stream())
-                .anyMatch(usual -> usual.name().equals(name));
+        return usual.stream()
+                .flatMap(Optional::stream)
+                .anyMatch(one -> one.name().equals(name));
     }
 
     /** Whether anything in a phase is coloured. */
@@ -95,10 +99,9 @@ final class PhaseTable {
      * but clients that connect.
      */
     private OperationTotal before(VariantResult variant, String phase, OperationTotal total) {
-        return variant.traffic()
-                .usual()
-                .filter(usual -> !phase.equals(Phase.WARM_UP))
-                .flatMap(usual -> total(variant, usual.name(), nameOf(total)))
+        return usual.get(placeOf(variant))
+                .filter(one -> !phase.equals(Phase.WARM_UP))
+                .flatMap(one -> total(variant, one.name(), nameOf(total)))
                 .orElse(total);
     }
 
@@ -204,8 +207,12 @@ final class PhaseTable {
     }
 
     private Optional<Phase> phase(VariantResult variant, String name) {
+        return Optional.ofNullable(phases.get(placeOf(variant)).get(name));
+    }
+
+    private int placeOf(VariantResult variant) {
         List<Variant> order = variants.stream().map(VariantResult::variant).toList();
-        return Optional.ofNullable(phases.get(order.indexOf(variant.variant())).get(name));
+        return order.indexOf(variant.variant());
     }
 
     private Optional<OperationTotal> total(VariantResult variant, String phase, String operation) {

@@ -158,8 +158,9 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /** The step in force at an instant that names a machine and can do such a thing to it. */
     Optional<Cause> bringingAbout(Kind kind, String host, long at) {
-        FaultWindows able = new FaultWindows(
-                steps.stream().filter(step -> canDo(step.action().verb(), kind)).toList());
+        FaultWindows able = new FaultWindows(steps.stream()
+                .filter(step -> isInForce(step, at, at) && canDo(step.action().verb(), kind))
+                .toList());
         return subjects(kind).stream()
                 .flatMap(subject -> able.last(host, at, at, subject).stream())
                 .findFirst();
@@ -313,11 +314,11 @@ record FaultWindows(List<FaultWindow> steps) {
      * @param server a virtual cluster, with or without its cluster's name; empty: not known
      */
     static boolean stallsAnother(FaultWindow step, String server) {
+        if (!stallsServers(step) || server.isEmpty()) {
+            return false;
+        }
         Matcher stalled = OF_VIRTUAL_CLUSTER.matcher(step.label());
-        return stallsServers(step)
-                && !server.isEmpty()
-                && stalled.find()
-                && !stalled.group(1).equals(Trouble.virtualClusterOf(server));
+        return stalled.find() && !stalled.group(1).equals(Trouble.virtualClusterOf(server));
     }
 
     static long nanosWithin(FaultWindow step, long from, long until) {
