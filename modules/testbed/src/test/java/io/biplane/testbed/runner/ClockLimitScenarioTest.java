@@ -61,14 +61,16 @@ final class ClockLimitScenarioTest {
                   - { at: 24s, id: calm, heal: {} }
                 expect:
                   always: [linearizable(kv)]
-                  overall: { clock_stopped: 3 }
+                  overall: { clock_stopped: 4 }
                   within 5s of calm: { kv.errors: 0 }
                 """ + CLUSTER);
 
         assertThat(notes)
                 .containsExactly(
                         "2s n2 ends itself",
-                        "4s step dies: n2 does not run",
+                        "4s step dies: n2 has ended itself, and is only kept down",
+                        "5s n2 ends itself",
+                        "5s n2 has not come up: it has ended itself",
                         "10s n2 is started again: fault ahead is over",
                         "15s n3 ends itself",
                         "20s n3 ends itself",
