@@ -139,23 +139,20 @@ public final class Gossip extends AbstractBehavior<Gossip.Command> {
     }
 
     /**
-     * Addresses of the start at which no node is known, while most nodes are not connected: they
-     * may all have moved. Source: CockroachDB {@code gossip.bootstrap}, while gossip is stalled.
+     * Addresses of the start at which no node is known, while a peer is not connected: it
+     * may have moved there, and know none of the present addresses. Source: CockroachDB {@code gossip.bootstrap}, while gossip is stalled.
      */
     private List<String> strangers() {
         AddressBook nodes = setup.nodes();
         List<String> strangers = setup.join().stream()
                 .filter(address -> nodes.nodeAt(address).isEmpty())
                 .toList();
-        return strangers.isEmpty() || isWithMost() ? List.of() : strangers;
+        return strangers.isEmpty() || isWithAll() ? List.of() : strangers;
     }
 
-    private boolean isWithMost() {
-        List<NodeId> peers = setup.nodes().peers();
-        long connected = peers.stream()
-                .filter(peer -> setup.nodes().isConnected(peer, setup.services().transport()))
-                .count();
-        return 2 * (connected + 1) > peers.size() + 1;
+    private boolean isWithAll() {
+        return setup.nodes().peers().stream()
+                .allMatch(peer -> setup.nodes().isConnected(peer, setup.services().transport()));
     }
 
     private Behavior<Command> onChanged(Changed changed) {
