@@ -2,7 +2,6 @@ package io.biplane.testbed.runner.step;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -23,9 +22,6 @@ public final class DecommissionCheck {
     /** Those that may take a replica, at the latest when they are back. */
     private final List<NodeId> stores;
 
-    /** How many nodes the ranges grow onto until these are marked. */
-    private final int nodesBefore;
-
     /**
      * A check of one cluster.
      *
@@ -36,13 +32,11 @@ public final class DecommissionCheck {
         this.marked = List.copyOf(marked);
         this.cluster = cluster;
         this.leaving = List.copyOf(named);
-        List<NodeId> before = Availability.members(cluster).stream()
+        this.stores = Availability.members(cluster).stream()
                 .filter(machine -> Availability.shown(cluster, machine) != NodeState.DEAD)
                 .flatMap(machine -> machine.id().stream())
-                .filter(node -> !marked.contains(node))
+                .filter(this::stays)
                 .toList();
-        this.nodesBefore = before.size();
-        this.stores = before.stream().filter(this::stays).toList();
     }
 
     private boolean stays(NodeId node) {
@@ -54,9 +48,9 @@ public final class DecommissionCheck {
         List<RangeDescriptor> blocked =
                 cluster.ranges().stream().filter(this::isBlocked).toList();
         String counts = leaving.stream()
-                .filter(node -> blocked.stream().anyMatch(range -> needs(range, node)))
+                .filter(node -> blocked.stream().anyMatch(range -> range.isOn(node)))
                 .map(node -> name(node) + " has "
-                        + blocked.stream().filter(range -> needs(range, node)).count()
+                        + blocked.stream().filter(range -> range.isOn(node)).count()
                         + " replicas blocked")
                 .collect(Collectors.joining(", "));
         return Optional.of("ranges blocking decommission detected: " + counts
@@ -70,25 +64,23 @@ public final class DecommissionCheck {
                 .orElse(Availability.formerName(node.toString()));
     }
 
-    /** A range that grows and is blocked all the same has no choice of nodes. */
-    private boolean needs(RangeDescriptor range, NodeId node) {
-        return range.isOn(node) || stores.size() < grown(range) && !marked.contains(node);
-    }
-
-    /** The voters that a range is about to have; none if it has not begun to grow. */
-    private int grown(RangeDescriptor range) {
-        int needed = SpanConfigs.of(cluster.plan()).neededVoters(range, nodesBefore);
-        return range.replicas().size() > 1 ? Math.min(needed, RangeDescriptor.VOTERS_MIN) : 0;
-    }
-
-    /** The number of its replicas says nothing of a range that is amid a change of them. */
+    /**
+     * One that is amid a change of its replicas is not judged, unless it is getting its third: no
+     * range goes back from three.
+     */
     private boolean isBlocked(RangeDescriptor range) {
         long staying = range.replicas().stream()
                 .filter(replica -> stays(replica.node()))
                 .count();
         long free = stores.stream().filter(node -> !range.isOn(node)).count();
-        int present = range.isChanging() ? 0 : range.replicas().size();
-        return staying + free
-                < Math.max(grown(range), Math.min(present, RangeDescriptor.VOTERS_MIN));
+        return (!range.isChanging() || isGettingItsThird(range))
+                && staying + free < Math.min(range.replicas().size(), RangeDescriptor.VOTERS_MIN);
+    }
+
+    /** The learner of a node that is down is taken back. */
+    private boolean isGettingItsThird(RangeDescriptor range) {
+        return range.replicas().size() == RangeDescriptor.VOTERS_MIN
+                && range.replicas().stream()
+                        .allMatch(replica -> !marked.contains(replica.node()) && cluster.nodeOf(replica.node()).filter(Availability::isUp).isPresent());
     }
 }
