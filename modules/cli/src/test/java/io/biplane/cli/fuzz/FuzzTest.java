@@ -159,6 +159,23 @@ class FuzzTest {
                 """)).isEmpty();
     }
 
+    /** Drawn as 700860 and two more: the second reading knew of one warm-up for all loads. */
+    @Test
+    void when_anotherLoadRampsUp_then_aBoundStillHasItsTimeBefore() throws Exception {
+        assertThat(complaints("""
+                scenario: ramp beside
+                horizon: 4s
+                clusters: { e: { nodes: 1, storage: heap } }
+                load:
+                  kv: { workload: kv, clients: 1, rate: 10/s }
+                  rising: { workload: bank, clients: 1, rate: 10/s, ramp: 3s }
+                timeline: [{ at: 2500ms, sql: SELECT 1 }]
+                expect:
+                  after: { kv.operations: < 1.5x before }
+                """)).isEmpty();
+        assertThat(measured).contains("operations");
+    }
+
     /** Between them they have the waits of closed loads, and the plain cases of LongerTimes. */
     @ParameterizedTest
     @ValueSource(ints = {15, 38, 40})

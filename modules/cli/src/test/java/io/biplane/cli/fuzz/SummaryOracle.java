@@ -156,6 +156,9 @@ final class SummaryOracle {
         Bound bound = told.threshold().bound();
         double limit = bound.limit();
         if (bound instanceof Bound.TimesBefore) {
+            if (hasOwnWarmup(told)) {
+                return; // the files have the warm-up of all loads alone
+            }
             OptionalDouble before = before(told, part);
             if (value.orElse(0) > 0 && before.orElse(1) == 0) {
                 // More than any multiple of nothing.
@@ -207,6 +210,13 @@ final class SummaryOracle {
     private static boolean isLower(Bound bound) {
         return bound.comparison() == Bound.Comparison.MORE
                 || bound.comparison() == Bound.Comparison.AT_LEAST;
+    }
+
+    /** Whether the ramp of a load is no part of a bound's warm-up: docs/decisions/0386. */
+    private boolean hasOwnWarmup(ThresholdResult told) {
+        return !isWarmupWritten && loads.stream()
+                .filter(load -> load.arrivals().rampNanos() > 0)
+                .anyMatch(load -> !(told.threshold().metric() instanceof Metric.OfLoad of && of.load().equals(load.name())));
     }
 
     /** The metric before the first step, while its load runs; a count as of as long a time. */
