@@ -1,5 +1,6 @@
 package io.biplane.testbed.cause;
 
+import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
@@ -30,6 +31,11 @@ record FaultWindows(List<FaultWindow> steps) {
 
     /** Source: RFC 6298, 2.1; no connection waits longer before it first sends again. */
     private static final long FIRST_TIMEOUT_NANOS = 1_000_000_000L;
+
+    /** Nodes compare their clocks each second. Our choice: two rounds. */
+    private static final long PINGING_NANOS_MAX = 2_000_000_000L;
+
+    private static final long MAX_OFFSET_NANOS = KvConfig.defaults().maxOffsetNanos();
 
     private static final Pattern STOP_SERVICE = Pattern.compile("(?i)STOP\\s+SERVICE");
 
@@ -212,18 +218,34 @@ record FaultWindows(List<FaultWindow> steps) {
     }
 
     /**
-     * The step that has put the clock of one of these machines furthest off, of those that may be
-     * felt in a stretch: a hybrid clock stays ahead behind a step for as long as it was ahead.
+     * The step that has last moved the clock of one of these machines, by its begin or its end; one
+     * that is beyond the usual limit before any other. It may be over: a hybrid clock stays ahead
+     * for as long as it was ahead.
      */
     Optional<Cause> ofClocks(List<String> hosts, long from, long until) {
-        ToLongFunction<FaultWindow> offNanos =
-                step -> Math.abs(step.clockOffsetNanos(Math.min(until, step.endNanos(until))));
+        ToLongFunction<FaultWindow> offNanos = step -> Math.abs(step.clockOffsetNanos(until));
+        ToLongFunction<FaultWindow> movedAtNanos = step -> isInForce(step, until, until) ? step.fromNanos() : step.endNanos(until);
         return hosts.stream()
                 .flatMap(host -> naming(host, Subject.CLOCK))
                 .filter(step -> !ClockSteps.isSlight(offNanos.applyAsLong(step)))
                 .filter(step -> isInForce(step, from - offNanos.applyAsLong(step), until))
-                .max(Comparator.comparingLong(offNanos).thenComparingLong(FaultWindow::fromNanos))
+                .max(Comparator.comparing((FaultWindow step) -> offNanos.applyAsLong(step) > MAX_OFFSET_NANOS)
+                        .thenComparingLong(movedAtNanos))
                 .map(FaultWindows::cause);
+    }
+
+    /**
+     * A node ends itself soon after its own clock has been set, or those of most others; or when a
+     * drift has come far enough.
+     */
+    Optional<Cause> endingOverClock(String host, List<String> nodes, long at) {
+        List<Cause> ownFirst = Stream.concat(
+                        bringingAbout(Kind.CLOCK, host, at).stream(), ofClocks(nodes, at, at).stream())
+                .toList();
+        return ownFirst.stream()
+                .filter(step -> at - step.atNanos() < PINGING_NANOS_MAX)
+                .findFirst()
+                .or(() -> ownFirst.stream().findFirst());
     }
 
     /**

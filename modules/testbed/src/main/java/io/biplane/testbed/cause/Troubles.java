@@ -412,11 +412,9 @@ public record Troubles(
                 .or(() -> kind == Kind.SERVICE && !facts.wasDrained(host, at)
                         ? timeline().statement(at, server)
                         : Optional.empty())
-                .or(() -> timeline().bringingAbout(kind, host, at))
-                // A node whose clock is right ends itself if those of most others are not.
-                .or(() -> kind == Kind.CLOCK
-                        ? timeline().ofClocks(nodesBeside(host), at, at)
-                        : Optional.empty())
+                .or(() -> kind == Kind.CLOCK && cause.kind() == Kind.PROCESS_DOWN
+                        ? timeline().endingOverClock(host, nodesBeside(host), at)
+                        : timeline().bringingAbout(kind, host, at))
                 .or(() -> kind == Kind.DISK || kind == Kind.NETWORK
                         ? timeline().lingering(host, FaultWindows.subjects(kind).get(0), at)
                         : Optional.empty())
