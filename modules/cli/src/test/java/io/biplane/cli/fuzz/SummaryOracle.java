@@ -214,9 +214,11 @@ final class SummaryOracle {
 
     /** Whether the ramp of a load is no part of a bound's warm-up: docs/decisions/0386. */
     private boolean hasOwnWarmup(ThresholdResult told) {
-        return !isWarmupWritten && loads.stream()
-                .filter(load -> load.arrivals().rampNanos() > 0)
-                .anyMatch(load -> !(told.threshold().metric() instanceof Metric.OfLoad of && of.load().equals(load.name())));
+        return !isWarmupWritten
+                && loads.stream()
+                        .filter(load -> load.arrivals().rampNanos() > 0)
+                        .anyMatch(load -> !(told.threshold().metric() instanceof Metric.OfLoad of
+                                && of.load().equals(load.name())));
     }
 
     /** The metric before the first step, while its load runs; a count as of as long a time. */

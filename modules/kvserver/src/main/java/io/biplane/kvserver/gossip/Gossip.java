@@ -139,8 +139,9 @@ public final class Gossip extends AbstractBehavior<Gossip.Command> {
     }
 
     /**
-     * Addresses of the start at which no node is known, while a peer is not connected: it
-     * may have moved there, and know none of the present addresses. Source: CockroachDB {@code gossip.bootstrap}, while gossip is stalled.
+     * Addresses of the start at which no node is known, while a peer is not connected: it may have
+     * moved there, and know none of the present addresses. Source: CockroachDB
+     * {@code gossip.bootstrap}, while gossip is stalled.
      */
     private List<String> strangers() {
         AddressBook nodes = setup.nodes();
@@ -152,7 +153,8 @@ public final class Gossip extends AbstractBehavior<Gossip.Command> {
 
     private boolean isWithAll() {
         return setup.nodes().peers().stream()
-                .allMatch(peer -> setup.nodes().isConnected(peer, setup.services().transport()));
+                .allMatch(
+                        peer -> setup.nodes().isConnected(peer, setup.services().transport()));
     }
 
     private Behavior<Command> onChanged(Changed changed) {

@@ -224,12 +224,14 @@ record FaultWindows(List<FaultWindow> steps) {
      */
     Optional<Cause> ofClocks(List<String> hosts, long from, long until) {
         ToLongFunction<FaultWindow> offNanos = step -> Math.abs(step.clockOffsetNanos(until));
-        ToLongFunction<FaultWindow> movedAtNanos = step -> isInForce(step, until, until) ? step.fromNanos() : step.endNanos(until);
+        ToLongFunction<FaultWindow> movedAtNanos =
+                step -> isInForce(step, until, until) ? step.fromNanos() : step.endNanos(until);
         return hosts.stream()
                 .flatMap(host -> naming(host, Subject.CLOCK))
                 .filter(step -> !ClockSteps.isSlight(offNanos.applyAsLong(step)))
                 .filter(step -> isInForce(step, from - offNanos.applyAsLong(step), until))
-                .max(Comparator.comparing((FaultWindow step) -> offNanos.applyAsLong(step) > MAX_OFFSET_NANOS)
+                .max(Comparator.comparing(
+                                (FaultWindow step) -> offNanos.applyAsLong(step) > MAX_OFFSET_NANOS)
                         .thenComparingLong(movedAtNanos))
                 .map(FaultWindows::cause);
     }
@@ -240,7 +242,8 @@ record FaultWindows(List<FaultWindow> steps) {
      */
     Optional<Cause> endingOverClock(String host, List<String> nodes, long at) {
         List<Cause> ownFirst = Stream.concat(
-                        bringingAbout(Kind.CLOCK, host, at).stream(), ofClocks(nodes, at, at).stream())
+                        bringingAbout(Kind.CLOCK, host, at).stream(),
+                        ofClocks(nodes, at, at).stream())
                 .toList();
         return ownFirst.stream()
                 .filter(step -> at - step.atNanos() < PINGING_NANOS_MAX)

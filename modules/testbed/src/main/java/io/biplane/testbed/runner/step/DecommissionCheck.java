@@ -81,6 +81,9 @@ public final class DecommissionCheck {
     private boolean isGettingItsThird(RangeDescriptor range) {
         return range.replicas().size() == RangeDescriptor.VOTERS_MIN
                 && range.replicas().stream()
-                        .allMatch(replica -> !marked.contains(replica.node()) && cluster.nodeOf(replica.node()).filter(Availability::isUp).isPresent());
+                        .allMatch(replica -> !marked.contains(replica.node())
+                                && cluster.nodeOf(replica.node())
+                                        .filter(Availability::isUp)
+                                        .isPresent());
     }
 }
