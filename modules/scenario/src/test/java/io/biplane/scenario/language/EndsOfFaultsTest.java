@@ -28,6 +28,7 @@ final class EndsOfFaultsTest {
     @CsvSource(delimiter = '|', textBlock = """
             at: 3s, kill: n1, for: 1s | at: 1s, kill: n1, for: 2s  |
             at: 3s, drain: n1         | at: 1s, kill: n1, for: 2s  |
+            at: 3s, drain: n1         | at: 1s, kill: n1, for: 0s  |
             at: 2s, drain: n1         | at: 1s, kill: n1, for: 2s  | it is down
             at: 3s, resume: n1        | at: 1s, pause: n1, for: 2s |
             at: 4s, resume: n1        | at: 1s, pause: n1, for: 2s | it is not paused

@@ -105,6 +105,7 @@ final class IdleFaultsTest {
             stop: n3          | after: s, power_off: n3                         | 0
             stop: n3          | at: 20s, restart: all_nodes }, { at: 40s, kill: n3 | 0
             stop: n3          | at: 20s, heal: s }, { at: 40s, kill: n3         | 0
+            stop: n3          | at: 2s, kill: n3, for: 1s }, { at: 40s, pause: n3 | 0
             stop: n3, for: 1s | after: s, kill: n3                              | 0
             """)
     void a_fault_of_a_stopped_node_is_noted(String stop, String steps, int notes) throws Exception {

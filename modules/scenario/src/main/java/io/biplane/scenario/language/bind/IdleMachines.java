@@ -75,13 +75,23 @@ record IdleMachines(
         Predicate<Verb> mayStart = verb -> verb.effect() == Effect.BOOTS
                 || verb.effect() == Effect.REPLACES
                 || takesOver(verb);
+        // So does a kill that meets its drain.
+        Stream<TimelineStep> kills = Stream.concat(
+                        steps.stream().filter(step -> !isBehind(step, stop)), beside.stream())
+                .filter(step -> step.verb() instanceof ProcessVerb.Kill
+                        && step.forNanos().isPresent());
+        if (kills.anyMatch(kill -> mayMean(kill.verb(), machine))) {
+            return true;
+        }
         return Stream.concat(steps.stream(), beside.stream())
                 .map(TimelineStep::verb)
                 .anyMatch(verb -> verb instanceof Remedy.Heal heal
                         ? heal.stepId().filter(stop::isCalled).isPresent()
-                        : mayStart.test(verb)
-                                && verb.sides().get(0).stream()
-                                        .anyMatch(target -> target.mayBe(machine)));
+                        : mayStart.test(verb) && mayMean(verb, machine));
+    }
+
+    private static boolean mayMean(Verb verb, String machine) {
+        return verb.sides().get(0).stream().anyMatch(target -> target.mayBe(machine));
     }
 
     private static boolean takesOver(Verb verb) {

@@ -55,6 +55,10 @@ final class NodeWalk {
         boolean isEnd() {
             return effect != step.verb().effect();
         }
+
+        boolean endsEarlierStep() {
+            return isEnd() && step.forNanos().orElse(0) > 0;
+        }
     }
 
     private final List<TimelineStep> steps;
@@ -91,8 +95,8 @@ final class NodeWalk {
                 && resumes.stream()
                         .anyMatch(resume -> resume.atNanos() == event.atNanos()
                                 && resume.node().equals(event.node())));
-        events.sort(
-                Comparator.comparingLong(Event::atNanos).thenComparing(event -> !event.isEnd()));
+        events.sort(Comparator.comparingLong(Event::atNanos)
+                .thenComparing(event -> !event.endsEarlierStep()));
         events.forEach(event -> apply(event, events));
     }
 
