@@ -235,8 +235,11 @@ final class FaultVerbs {
 
     void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
         Latency own = world.scenario().environment().disk().sync();
-        if (slow.sync().meanNanos() <= own.meanNanos()
-                && slow.sync().mostNanos() <= own.mostNanos()) {
+        // One exponential draw in 22,000 is over ten times the mean.
+        long mostNanos = slow.sync() instanceof Latency.Exponential
+                ? 10 * slow.sync().meanNanos()
+                : slow.sync().mostNanos();
+        if (slow.sync().meanNanos() <= own.meanNanos() && mostNanos <= own.mostNanos()) {
             firing.nodes()
                     .forEach(node -> firing.missed(
                             StepOutcome.Ending.NO_EFFECT,

@@ -1,6 +1,7 @@
 package io.biplane.testbed.runner;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
@@ -73,17 +74,22 @@ final class NodeVerbs {
     void kill(ProcessVerb.Kill verb, Firing firing) {
         // One that another step has ended stays with that step.
         List<Location> taken = locations(firing).stream()
-                .filter(node -> node.machine().isRunning()
-                        || node.machine().endedItself().isPresent())
+                .filter(node -> node.machine().isRunning() || keepsDown(node.machine(), firing))
                 .toList();
         boolean meetsProcess = nodes(firing).stream().anyMatch(SimNode::isRunning);
-        nodes(firing).stream()
-                .filter(node -> !node.isRunning() && node.endedItself().isPresent())
-                .map(SimNode::name)
-                .filter(name -> !meetsProcess || StepEffects.isNamed(name, verb.nodes()))
-                .forEach(name -> firing.missed(
+        for (SimNode node : nodes(firing)) {
+            boolean isTold = !meetsProcess || StepEffects.isNamed(node.name(), verb.nodes());
+            if (!isTold || node.isRunning() || node.endedItself().isEmpty()) {
+                continue;
+            }
+            if (keepsDown(node, firing)) {
+                firing.missed(
                         StepOutcome.Ending.IN_PART,
-                        name + " has ended itself, and is only kept down"));
+                        node.name() + " has ended itself, and is only kept down");
+            } else {
+                firing.missed(StepOutcome.Ending.NO_EFFECT, node.name() + " does not run");
+            }
+        }
         if (firing.step().forNanos().isPresent() && !taken.isEmpty()) {
             nodes(firing).stream()
                     .filter(this::isDown)
@@ -91,8 +97,17 @@ final class NodeVerbs {
                             .note("step " + firing.step().id() + " leaves " + node.name()
                                     + " down: another has ended it"));
         }
-        nodes(firing).forEach(SimNode::kill);
+        taken.forEach(node -> node.machine().kill());
         haveEnded(taken, firing);
+    }
+
+    /** The end of a kill would start a process on a disk that hangs, where it never comes up. */
+    private static boolean keepsDown(SimNode node, Firing firing) {
+        boolean hangs = node.host().faults().stream()
+                .anyMatch(active -> active.fault() instanceof HostFault.DiskStall
+                        || active.fault() instanceof HostFault.SlowDisk);
+        return node.endedItself().isPresent()
+                && !(hangs && firing.step().forNanos().isPresent());
     }
 
     void powerOff(ProcessVerb.PowerOff verb, Firing firing) {

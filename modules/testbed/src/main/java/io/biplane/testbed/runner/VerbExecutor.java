@@ -210,8 +210,11 @@ final class VerbExecutor {
     }
 
     private boolean isWorthWaiting(SimNode node, TimelineStep waiter) {
+        PendingRemedies inTime = remedies.notBehind(waiter);
         return remedies.mayDecommission(node.name(), waiter)
-                || lasting.underFaults(remedies.notBehind(waiter)).contains(node.name());
+                || inTime.mayCycle(node.name())
+                || disruptions.isGivenBack(node)
+                || lasting.underFaults(inTime).contains(node.name());
     }
 
     /** Begins a step; what it does goes on in virtual time. */

@@ -21,6 +21,9 @@ public final class Disruptions {
     /** In the order they began. */
     private final List<Disruption> open = new ArrayList<>();
 
+    /** Of those that have ended; the drain of a node has to be over before it is started. */
+    private final List<DisruptedNode> givenBack = new ArrayList<>();
+
     /** How faults with a {@code for} end, those of machines and links too, by their instants. */
     private final Map<Long, List<Runnable>> ends = new TreeMap<>();
 
@@ -90,6 +93,8 @@ public final class Disruptions {
         /** Takes it back; ending twice does no harm. */
         public void end() {
             if (open.remove(this)) {
+                givenBack.removeIf(node -> !node.isKept());
+                givenBack.addAll(nodes);
                 remedies.forEach(Runnable::run);
             }
         }
@@ -110,6 +115,11 @@ public final class Disruptions {
                 .filter(DisruptedNode::isKept)
                 .map(node -> node.machine().name())
                 .toList();
+    }
+
+    /** Whether a step that had it has been taken back, and it is yet to be started. */
+    public boolean isGivenBack(SimNode machine) {
+        return givenBack.stream().anyMatch(node -> node.machine() == machine && node.isKept());
     }
 
     /** Names of the nodes whose turn is still to come. */

@@ -100,11 +100,23 @@ public final class PendingRemedies {
     public boolean mayEndPause(String machine) {
         return mayStart(machine)
                 || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine))
-                || pending.stream()
-                        .anyMatch(step -> step.verb() instanceof ProcessVerb verb
-                                && verb.effect() == Effect.ENDS
-                                && mayMean(verb.nodes(), machine)
-                                && bringBack(step));
+                || mayEndForAWhile(machine, verb -> true);
+    }
+
+    /** Whether a step is still to come that takes over a machine which is down, and starts it. */
+    public boolean mayCycle(String machine) {
+        return mayEndForAWhile(
+                machine,
+                verb -> verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.Wipe);
+    }
+
+    private boolean mayEndForAWhile(String machine, Predicate<ProcessVerb> isMeant) {
+        return pending.stream()
+                .anyMatch(step -> step.verb() instanceof ProcessVerb verb
+                        && verb.effect() == Effect.ENDS
+                        && isMeant.test(verb)
+                        && mayMean(verb.nodes(), machine)
+                        && bringBack(step));
     }
 
     private static boolean mayMean(List<Target> targets, String machine) {
