@@ -66,8 +66,13 @@ record Blame(
         return lines;
     }
 
-    private boolean isBound() {
+    private boolean needsNoBadLuck() {
         return moments.get(0).probability() >= BOUND_TO;
+    }
+
+    /** A run may get past what ends most others, and be lost at a later moment all the same. */
+    private boolean isBound() {
+        return needsNoBadLuck() && !turn.isClear();
     }
 
     private boolean isDecidedLater() {
@@ -105,8 +110,12 @@ record Blame(
             return "as far as these futures show, nothing until the horizon decides it, but what"
                     + " is drawn while the cluster recovers; give the file a later horizon" + kept;
         }
+        String anyway = needsNoBadLuck()
+                ? "; from the beginning " + first.count() + " of " + first.total()
+                        + " futures fail too, and biplane shrink finds what that takes"
+                : "";
         return turn.isClear()
-                ? "point of no return: " + change + kept
+                ? "point of no return: " + change + anyway + kept
                 : "no moment stands out; " + change + ", which may be chance" + kept;
     }
 

@@ -14,9 +14,11 @@ import io.biplane.testbed.runner.sweep.Moment;
 import io.biplane.testbed.runner.sweep.SeedRun;
 import io.biplane.testbed.runner.sweep.Share;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
@@ -53,20 +55,25 @@ record Futures(
      * @return empty when not one was tried to its end
      */
     Optional<Tried> from(long atNanos, int count, IntConsumer progress) {
-        List<FutureTask<Optional<List<FailureClass>>>> tasks = new ArrayList<>();
+        Queue<FutureTask<Optional<List<FailureClass>>>> tasks = new ArrayDeque<>();
+        List<List<FailureClass>> tried = new ArrayList<>();
+        Runnable takeFirst = () -> VariantThreads.result(tasks.remove()).ifPresent(failures -> {
+            tried.add(failures);
+            progress.accept(tried.size());
+        });
         for (int i = 0; i < count; i++) {
             long seed = new SimRandom(written.seed(), "blame." + i).nextLong(Integer.MAX_VALUE);
             FutureTask<Optional<List<FailureClass>>> task =
                     new FutureTask<>(() -> failures(new Reseeding(atNanos, seed)));
             tasks.add(task);
             executor.execute(task);
+            // With one job it is over by now, and is told before the next begins.
+            if (tasks.element().isDone()) {
+                takeFirst.run();
+            }
         }
-        List<List<FailureClass>> tried = new ArrayList<>();
-        for (FutureTask<Optional<List<FailureClass>>> task : tasks) {
-            VariantThreads.result(task).ifPresent(failures -> {
-                tried.add(failures);
-                progress.accept(tried.size());
-            });
+        while (!tasks.isEmpty()) {
+            takeFirst.run();
         }
         int failed = (int)
                 tried.stream().filter(failures -> failures.contains(wanted)).count();

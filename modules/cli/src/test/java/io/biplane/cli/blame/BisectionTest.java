@@ -2,12 +2,16 @@ package io.biplane.cli.blame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.Moment;
 import io.biplane.testbed.runner.sweep.Share;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
 
 /** Moments are chosen so that few of them find where most is decided. */
@@ -53,6 +57,34 @@ class BisectionTest {
     void chance_is_not_told_as_a_point_of_no_return() {
         assertThat(search(8 * SECOND, 8, at -> FUTURES).turn().isClear()).isFalse();
         assertThat(search(8 * SECOND, 8, at -> 27).turn().isClear()).isFalse();
+    }
+
+    /** As seed 1 of {@code faults/standard}, held to an outage of 8 s. */
+    @Test
+    void a_run_that_got_past_what_ends_most_has_a_point_of_no_return() {
+        Bisection bisection =
+                search(64 * SECOND, 8, at -> at == 0 ? 28 : at < 28 * SECOND + 1 ? 2 : FUTURES);
+
+        assertThat(blame(bisection).lines())
+                .endsWith(
+                        "point of no return: between 28.000s and 28.500s the probability of failing"
+                                + " rises from 7% to 100%; from the beginning 28 of 30 futures fail"
+                                + " too, and biplane shrink finds what that takes",
+                        "  kill n1");
+        assertThat(blame(search(64 * SECOND, 8, at -> 28)).verdict())
+                .startsWith("there is no way back from the beginning");
+    }
+
+    private static Blame blame(Bisection bisection) {
+        return new Blame(
+                new FailureClass(FailureClass.Kind.THRESHOLD, "kv.unavailable < 8s", ""),
+                bisection.moments(),
+                new TreeMap<>(),
+                bisection.turn(),
+                new Around(List.of("kill n1"), List.of(), List.of()),
+                "",
+                false,
+                Optional.empty());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.cli.Session;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.runner.BiplaneEngine;
+import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
@@ -205,6 +207,31 @@ class BlameTest {
         assertThat(session.out())
                 .contains("1 of 1 futures fail from the beginning, which are too few")
                 .doesNotContain("no way back");
+    }
+
+    @Test
+    void one_job_tells_of_a_future_before_the_next_begins() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("always.yaml"), STILL.replaceAll("\\{ one_of.*", "3s"));
+        AtomicLong now = new AtomicLong();
+        ScenarioEngine real = new BiplaneEngine();
+        // Each run takes ten seconds, and nothing else takes any.
+        Session session = new Session().with(now::get).with((request, observer) -> {
+            now.addAndGet(10_000_000_000L);
+            return real.run(request, observer);
+        });
+
+        session.run(
+                "blame",
+                "" + file,
+                "--futures=4",
+                "--moments=1",
+                "--jobs=1",
+                "--out=" + folder.resolve("b.svg"));
+
+        assertThat(session.err())
+                .contains("from 0.000s on 2 of 4 are tried")
+                .doesNotContain("1 of 4 are tried");
     }
 
     @Test
