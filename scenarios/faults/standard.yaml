@@ -39,4 +39,5 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), no_lost_writes(bank), bank_total(bank), serializable(lists), linearizable(lists)]
   sometimes: [lease_acquired, leader_changed]
   within 12s of calm: { kv.errors: 0, bank.errors: 0, lists.errors: 0, kv.p99: < 250ms }
-  overall: { kv.unavailable: < 40s }
+  # Faults may follow each other from 3 s to 38 s, and the cluster has twelve seconds behind them.
+  overall: { kv.unavailable: < 47s }
