@@ -4,19 +4,8 @@ import com.sun.management.OperatingSystemMXBean;
 
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
-import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
-import io.biplane.testbed.runner.BiplaneEngine;
 
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.Map;
 
 /**
  * How long {@code biplane failover} takes in a warm process: one that has made the same table once.
@@ -39,29 +28,10 @@ public final class FailoverBench {
     private static Figure add(Figures figures, String when) {
         long cpuBefore = PROCESS.getProcessCpuTime();
         long wallBefore = System.nanoTime();
-        int code = BiplaneCommand.execute(
-                environment(), "failover", "--failures", String.valueOf(FAILURES));
-        if (code != 0) {
-            throw new IllegalStateException("failover ended with " + code);
-        }
+        Commands.run("failover", "--failures", String.valueOf(FAILURES));
         String what = "failover --failures " + FAILURES + ", " + when;
         figures.add(Figure.of(
                 what + ", all threads", (PROCESS.getProcessCpuTime() - cpuBefore) / 1e9, "CPU s"));
         return Figure.of(what, (System.nanoTime() - wallBefore) / 1e9, "s");
-    }
-
-    private static CliEnvironment environment() {
-        PrintStream nowhere =
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        return new CliEnvironment(
-                InputStream.nullInputStream(),
-                nowhere,
-                nowhere,
-                Map.of(),
-                new Interruption(),
-                Instant::now,
-                System::nanoTime,
-                BiplaneEngine::new,
-                new Timings(System::nanoTime, () -> 0));
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.bench.tests;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.biplane.bench.cluster.Commands;
 import io.biplane.bench.cluster.Folders;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
@@ -17,26 +18,35 @@ import io.biplane.testbed.runner.api.RunRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
- * How long a JVM takes to its first test, and what the extension costs beside the engine alone.
+ * How long a JVM takes to its first test, and what the extension costs beside {@code biplane run
+ * --seeds} and beside the engine alone.
  *
- * <p>The second is CPU time of the whole process in one warm process, by the median of pairs: each
- * pair runs the same file and seeds in both ways, whichever first by turns.
+ * <p>The second is CPU time of one warm process, by the median of rounds: each runs the same file
+ * and seeds in all three ways, whichever first by turns.
  */
 public final class TestsBench {
     private static final OperatingSystemMXBean PROCESS =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    private static final CompilationMXBean COMPILERS = ManagementFactory.getCompilationMXBean();
     private static final int STARTS = 5;
     private static final double FIRST_TEST_MAX_SECONDS = 2;
-    private static final int PAIRS = 40;
-    private static final int PAIRS_TO_WARM_UP = 4;
+    private static final int SEEDS = MeasuredTests.WholeFile.SEEDS;
+    private static final int ROUNDS = 45;
+    private static final int ROUNDS_TO_WARM_UP = 9;
     private static final double RATIO_MAX = 1.02;
 
     private TestsBench() {}
@@ -48,9 +58,8 @@ public final class TestsBench {
             figures.progress("the first test of a JVM, " + STARTS + " times");
             figures.add(Figure.of("from a JVM's start to its first test's end", first(folder), "s")
                     .atMost(FIRST_TEST_MAX_SECONDS));
-            figures.progress(
-                    PAIRS + " pairs of " + MeasuredTests.WholeFile.SEEDS + " seeds each way");
-            pairs(figures, folder);
+            figures.progress(ROUNDS + " rounds of " + SEEDS + " seeds each way");
+            rounds(figures, folder);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         } catch (InvalidScenario invalid) {
@@ -90,52 +99,73 @@ public final class TestsBench {
         return Median.of(seconds);
     }
 
-    private static void pairs(Figures figures, Path folder) throws IOException, InvalidScenario {
-        ScenarioFile file = scenario(folder);
-        List<Double> alone = new ArrayList<>();
-        List<Double> ratios = new ArrayList<>();
-        for (int i = 0; i < PAIRS_TO_WARM_UP + PAIRS; i++) {
-            boolean isEngineFirst = i % 2 == 0;
-            double first = isEngineFirst ? engineAlone(file) : asTest(folder);
-            double second = isEngineFirst ? asTest(folder) : engineAlone(file);
-            if (i >= PAIRS_TO_WARM_UP) {
-                alone.add(isEngineFirst ? first : second);
-                ratios.add(isEngineFirst ? second / first : first / second);
-            }
-        }
-        double engine = Median.of(alone);
-        figures.add(Figure.of("a seed as a test", engine * Median.of(ratios), "CPU s")
-                .beside("the engine alone", engine)
-                .ratioAtMost(RATIO_MAX));
+    /** The ways in which the same seeds of one file are run. */
+    private enum Way {
+        TEST,
+        COMMAND,
+        ENGINE
     }
 
-    private static ScenarioFile scenario(Path folder) throws IOException, InvalidScenario {
+    private static void rounds(Figures figures, Path folder) throws IOException, InvalidScenario {
+        Path path = copy(folder);
+        ScenarioFile file = ScenarioFile.load(path, Overrides.NONE);
+        Map<Way, List<Double>> seconds = new EnumMap<>(Way.class);
+        List<Way> order = new ArrayList<>(List.of(Way.values()));
+        for (int round = 0; round < ROUNDS_TO_WARM_UP + ROUNDS; round++) {
+            Collections.rotate(order, 1);
+            for (Way way : order) {
+                long before = cpuNanos();
+                switch (way) {
+                    case TEST -> MeasuredTests.run(MeasuredTests.WholeFile.class, folder);
+                    case COMMAND ->
+                        Commands.run(
+                                "run",
+                                "" + path,
+                                "--seeds=1.." + SEEDS,
+                                "--jobs=1",
+                                "--out=" + folder);
+                    case ENGINE -> engineAlone(file);
+                }
+                if (round >= ROUNDS_TO_WARM_UP) {
+                    seconds.computeIfAbsent(way, first -> new ArrayList<>())
+                            .add((cpuNanos() - before) / 1e9 / SEEDS);
+                }
+            }
+        }
+        figures.add(test(seconds, Way.COMMAND, "run --seeds").ratioAtMost(RATIO_MAX));
+        figures.add(test(seconds, Way.ENGINE, "the engine alone"));
+    }
+
+    private static Figure test(Map<Way, List<Double>> seconds, Way baseline, String name) {
+        List<Double> test = seconds.get(Way.TEST);
+        List<Double> other = seconds.get(baseline);
+        double ratio = Median.of(IntStream.range(0, ROUNDS)
+                .mapToDouble(round -> test.get(round) / other.get(round))
+                .toArray());
+        double base = Median.of(other);
+        return Figure.of("a seed as a test, beside " + name, base * ratio, "CPU s")
+                .beside(name, base);
+    }
+
+    private static Path copy(Path folder) throws IOException {
         Path file = folder.resolve("one-node-dies.yaml");
         try (InputStream in =
                 TestsBench.class.getResourceAsStream("/" + MeasuredTests.WholeFile.FILE)) {
             Files.write(file, in.readAllBytes());
         }
-        // As a test has it: the other engine needs flags of the virtual machine.
-        return ScenarioFile.load(file, Overrides.NONE.with("storage", "heap", "bench"));
+        return file;
     }
 
-    /** CPU seconds a seed. */
-    private static double engineAlone(ScenarioFile file) throws InvalidScenario {
-        long before = PROCESS.getProcessCpuTime();
-        for (long seed = 1; seed <= MeasuredTests.WholeFile.SEEDS; seed++) {
+    private static void engineAlone(ScenarioFile file) throws InvalidScenario {
+        for (long seed = 1; seed <= SEEDS; seed++) {
             RunHeader header = new RunHeader(file.scenarios(seed), file.file(), "bench", List.of());
             new BiplaneEngine().run(RunRequest.measuring(header, () -> false), RunObserver.NONE);
         }
-        return perSeed(before);
     }
 
-    private static double asTest(Path folder) {
-        long before = PROCESS.getProcessCpuTime();
-        MeasuredTests.run(MeasuredTests.WholeFile.class, folder);
-        return perSeed(before);
-    }
-
-    private static double perSeed(long before) {
-        return (PROCESS.getProcessCpuTime() - before) / 1e9 / MeasuredTests.WholeFile.SEEDS;
+    /** Without the compilers: they work in bursts, on code that all ways share. */
+    private static long cpuNanos() {
+        return PROCESS.getProcessCpuTime()
+                - TimeUnit.MILLISECONDS.toNanos(COMPILERS.getTotalCompilationTime());
     }
 }

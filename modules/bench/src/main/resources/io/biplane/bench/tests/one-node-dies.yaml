@@ -1,6 +1,6 @@
 scenario: one node dies
 clusters:
-  east: { nodes: 3, virtual_clusters: { main: { ranges: 3 } } }
+  east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 3 } } }
 load:
   kv: { workload: kv, clients: 8, rate: 100/s, keys: 200 }
 timeline:
