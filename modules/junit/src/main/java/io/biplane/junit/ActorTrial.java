@@ -6,7 +6,6 @@ import io.biplane.junit.actors.MessageLog;
 import io.biplane.junit.actors.MildestDraws;
 import io.biplane.junit.actors.SetEvents;
 import io.biplane.junit.instance.TestBody;
-import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.Injected;
@@ -118,9 +117,8 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
             } catch (RuntimeException crash) {
                 thrown.add(0, crash);
             }
-            if (thrown.isEmpty() && simulation.nowNanos() == 0) {
-                thrown.add(new TestMistake("the test lets no time pass, so nothing"
-                        + " happened: call run(\"10s\") of an injected SimClock"));
+            if (thrown.isEmpty()) {
+                own.noteTime(simulation.nowNanos() > 0).ifPresent(thrown::add);
             }
             simulation
                     .hosts()

@@ -223,6 +223,14 @@ record TestPlan(
                                 + " Simulation has none: remove one of the two");
             }
         }
+        for (Class<?> type : method.getParameterTypes()) {
+            if (Injected.isOfClusters(type)) {
+                throw refused(
+                        name,
+                        "a @BiplaneTest that is given a Simulation has no cluster, and so no "
+                                + type.getSimpleName() + ": remove one of the two");
+            }
+        }
     }
 
     private static void refuseOtherKinds(TestName name, Method method) {
@@ -240,7 +248,8 @@ record TestPlan(
         long namesakes = AnnotationSupport.findAnnotatedMethods(
                         name.type(), BiplaneTest.class, HierarchyTraversalMode.TOP_DOWN)
                 .stream()
-                .filter(other -> other.getName().equals(method.getName()))
+                // Some file systems do not tell upper case from lower.
+                .filter(other -> other.getName().equalsIgnoreCase(method.getName()))
                 .count();
         if (namesakes > 1) {
             throw refused(

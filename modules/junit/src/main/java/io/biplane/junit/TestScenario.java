@@ -294,7 +294,8 @@ record TestScenario(
                 throw TestPlan.refused(
                         test,
                         (clients.isEmpty() ? "" : "with what @Clients says ")
-                                + "its scenario has mistakes\n" + invalid.getMessage());
+                                + (path.isEmpty() ? "its scenario" : "@Scenario(\"" + path + "\")")
+                                + " has mistakes\n" + invalid.getMessage());
             }
         }
 
@@ -327,7 +328,8 @@ record TestScenario(
             throw TestPlan.refused(
                     test,
                     "@Scenario(\"" + path + "\"): there is no such file in "
-                            + Path.of("").toAbsolutePath() + ", and no such resource");
+                            + Path.of("").toAbsolutePath()
+                            + ", and no such resource; put it into src/test/resources, or give its path from the project's folder");
         }
     }
 }

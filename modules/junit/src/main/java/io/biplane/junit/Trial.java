@@ -2,7 +2,6 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestBody;
-import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.logs.QuietLogs;
 import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.shrink.Course;
@@ -400,13 +399,12 @@ final class Trial {
             }
             if (plan.scenario().hasStory()) {
                 run.runUntil(Math.max(run.nowNanos(), run.scenario().horizonNanos()));
-            } else if (run.nowNanos() - from <= trace.nanosOfSteps() && !isCutShort) {
-                thrown = Optional.of(new TestMistake(
-                        "the test lets no time pass, so nothing happened: call run(\"10s\") of an"
-                                + " injected SimClock, or name a @Scenario"));
             } else if (!isCutShort) {
-                awaitEnds(run);
-                excuseWhatIsMeant(run);
+                thrown = claims.noteTime(run.nowNanos() - from > trace.nanosOfSteps());
+                if (thrown.isEmpty()) {
+                    awaitEnds(run);
+                    excuseWhatIsMeant(run);
+                }
             }
         }
 

@@ -129,6 +129,28 @@ class BadTestsTest {
         void test(SimClock clock) {}
     }
 
+    static class WaitsForNothing {
+        @BiplaneTest(seeds = 2)
+        void test(SimClock clock) {
+            clock.await(() -> true).within("1s");
+        }
+    }
+
+    static class BothWorlds {
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation, Cluster cluster, SimClock clock) {
+            clock.run("1s");
+        }
+    }
+
+    static class UpperAndLower {
+        @BiplaneTest
+        void testA(SimClock clock) {}
+
+        @BiplaneTest
+        void testa(SimClock clock) {}
+    }
+
     static class BadStep {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos) {
@@ -301,7 +323,12 @@ class BadTestsTest {
                 Arguments.of(TimelessActors.class, "lets no time pass"),
                 Arguments.of(PreparedOnce.class, "@BeforeAll prepare() prepares an instance that"),
                 Arguments.of(Unknown.class, "is given no io.biplane.testbed.cluster.SimCluster"),
-                Arguments.of(Timeless.class, "lets no time pass"),
+                Arguments.of(Timeless.class, "@BiplaneTest: the test lets no time pass"),
+                Arguments.of(WaitsForNothing.class, "with none of 2 seeds time passed in this"),
+                Arguments.of(BothWorlds.class, "has no cluster, and so no Cluster: remove one"),
+                Arguments.of(UpperAndLower.class, "would keep their seeds in one file"),
+                Arguments.of(NoFile.class, "put it into src/test/resources"),
+                Arguments.of(BadFile.class, "@Scenario(\"two-mistakes.yaml\") has mistakes"),
                 Arguments.of(BadStep.class, "n9"),
                 Arguments.of(MisspeltKind.class, "did you mean 'breaker.tripped'"),
                 Arguments.of(MisspeltFault.class, "did you mean 'fault.disk.partly_written'"),

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** What a test names and never tries is told, and what it has tried counts. */
 class UntriedTest {
@@ -183,6 +184,50 @@ class UntriedTest {
                 .asString()
                 .contains("the test lets no time pass")
                 .doesNotContain(" tried)", "biplane.only", "as mild as");
+    }
+
+    static class SoonerOrAtOnce {
+        @BiplaneTest(seeds = 4)
+        void with_a_cluster(SimClock clock, SimRandom random) {
+            Duration due = clock.now().plusMillis(random.nextLong(2));
+            Expect.sometimes(due.equals(clock.now()), "it was there at once");
+            clock.await(() -> clock.now().compareTo(due) >= 0).within("1s");
+        }
+
+        @BiplaneTest(seeds = 4)
+        void with_actors(Simulation simulation, SimClock clock, SimRandom random) {
+            with_a_cluster(clock, random);
+        }
+    }
+
+    /** As seed 124 of a node that ends at the first sync that fails. */
+    @ParameterizedTest
+    @ValueSource(strings = {"with_a_cluster", "with_actors"})
+    void when_what_is_awaited_is_there_at_once_with_one_seed_then_that_is_no_mistake(String test) {
+        assertThat(launch(SoonerOrAtOnce.class, test).lines())
+                .containsExactly("successful seeds 1 to 4");
+    }
+
+    static class KeepsACluster {
+        private final Cluster cluster;
+
+        KeepsACluster(Cluster cluster) {
+            this.cluster = cluster;
+        }
+
+        @BiplaneTest(seeds = 1)
+        void test(Simulation simulation) {
+            cluster.nodes();
+        }
+    }
+
+    @Test
+    void when_a_test_of_actors_asks_a_cluster_then_no_seed_is_kept() {
+        assertThat(launch(KeepsACluster.class, "test").messages())
+                .singleElement()
+                .asString()
+                .contains("has no cluster: remove one of the two");
+        assertThat(folder.resolve("corpus")).doesNotExist();
     }
 
     @Swarm

@@ -59,6 +59,7 @@ public final class RealTimeUse {
                     + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"
                     + "|java/util/concurrent/(CompletableFuture|CompletionStage)"
                     + "\\.\\w+Async\\((?!.*/Executor;\\)).*"
+                    + "|java/util/[\\w/]+\\.parallel(Stream|SetAll|Prefix)?\\(.*"
                     + "|java/[\\w/]+\\.wait\\(JI?\\)V"
                     + "|java/util/concurrent/(ForkJoinTask|Recursive\\w+)\\.(fork|invokeAll)\\(.*"
                     + "|java/util/concurrent/[\\w/]+\\.(await|poll|offer|try\\w+)\\(.*/TimeUnit;\\).*"

@@ -1,18 +1,26 @@
 package io.biplane.junit.sim;
 
+import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.seeds.SkippedVariant;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** What a test says has to be true sometimes, over all its seeds. */
 public final class Claims {
+    private static final String TIME_PASSED = "time passed in this @BiplaneTest, as all that it"
+            + " awaits is there at once: await something else, or call run(\"10s\")";
+
     /** Whether it was true once, by claim. */
     private final Map<String, Boolean> seen = new ConcurrentSkipListMap<>();
 
     /** Variants that seeds have skipped, by label. */
     private final Map<String, SkippedVariant> skipped = new ConcurrentSkipListMap<>();
+
+    /** Of one run. */
+    private boolean hasAwaited;
 
     /** What {@link io.biplane.junit.sim.Expect#sometimes} does. */
     public static void sometimes(boolean condition, String claim) {
@@ -22,6 +30,25 @@ public final class Claims {
     /** Notes whether a claim is true this time. */
     public void add(String claim, boolean isTrue) {
         seen.merge(claim, isTrue, Boolean::logicalOr);
+    }
+
+    void noteAwait() {
+        hasAwaited = true;
+    }
+
+    /**
+     * Notes whether the test has let time pass in a run. What it awaits may be there at once with
+     * one seed, and then another has to take time.
+     *
+     * @return the mistake, if it has not even waited for anything
+     */
+    public Optional<Throwable> noteTime(boolean hasPassed) {
+        if (!hasPassed && !hasAwaited) {
+            return Optional.of(new TestMistake("@BiplaneTest: the test lets no time pass, so"
+                    + " nothing happened: call run(\"10s\") of an injected SimClock"));
+        }
+        add(TIME_PASSED, hasPassed);
+        return Optional.empty();
     }
 
     /**

@@ -51,6 +51,11 @@ public final class Injected {
         return type == Simulation.class;
     }
 
+    /** Whether such a parameter is of no use without a cluster. */
+    public static boolean isOfClusters(Class<?> type) {
+        return type != SimClock.class && TYPES.contains(type);
+    }
+
     /**
      * What a parameter of a known type is given. Where no simulation runs, it is one of the
      * instance that JUnit made, which is not used: a {@link Simulation} is null then.

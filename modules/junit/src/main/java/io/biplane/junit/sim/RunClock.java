@@ -59,6 +59,7 @@ final class RunClock implements SimClock {
         return duration -> {
             finish.run();
             RunningTest test = RunningTest.here();
+            test.claims().noteAwait();
             Duration from = now();
             Duration limit = Duration.ofNanos(RunningTest.nanos(duration));
             BooleanSupplier isSure = () -> test.openTimes().holdsEitherWay(condition);

@@ -157,9 +157,9 @@ public final class RunningTest {
         return test;
     }
 
-    private static IllegalStateException withoutClusters() {
-        return new IllegalStateException("a test with a parameter of the type Simulation has no"
-                + " cluster: remove one of the two");
+    private static TestMistake withoutClusters() {
+        return mistake(new TestMistake("a test with a parameter of the type Simulation has no"
+                + " cluster: remove one of the two"));
     }
 
     /** To look at; time passes by {@link #runUntil}. */

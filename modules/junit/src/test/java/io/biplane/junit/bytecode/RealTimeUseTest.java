@@ -61,6 +61,8 @@ class RealTimeUseTest {
                 public void parked() { java.util.concurrent.locks.LockSupport.parkNanos(1); }
                 public void year() { java.time.Year.now(java.time.ZoneOffset.UTC); }
                 public void given() { java.time.Instant.now(null); java.util.Collections.shuffle(null, new java.util.Random(1)); }
+                public void parallelList() { new java.util.ArrayList<>().parallelStream(); }
+                public void parallelRange() { java.util.stream.IntStream.range(0, 9).parallel(); }
             }
             """;
 
@@ -144,7 +146,9 @@ class RealTimeUseTest {
         "shuffled,        ShopTest.java:33 Collections.shuffle",
         "splittable,      ShopTest.java:34 SplittableRandom",
         "parked,          ShopTest.java:35 LockSupport.parkNanos",
-        "year,            ShopTest.java:36 Year.now"
+        "year,            ShopTest.java:36 Year.now",
+        "parallelList,    ShopTest.java:38 ArrayList.parallelStream",
+        "parallelRange,   ShopTest.java:39 IntStream.parallel"
     })
     void what_is_reached_is_refused_with_its_line(String method, String use) {
         assertThatThrownBy(() -> search(method)).hasMessageContaining(":\n  " + use + "\nUse ");
