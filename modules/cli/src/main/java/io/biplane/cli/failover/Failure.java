@@ -17,7 +17,9 @@ enum Failure {
             "A node whose disk hangs is heard, so its followers elect nobody. It loses a range when a "
                     + "replica that wants the lease finds its leader's node not alive, or its support "
                     + "run out; others wait until it ends itself, after 20 s "
-                    + "(storage.max_sync_duration)."),
+                    + "(storage.max_sync_duration), and miss the 10 s that Cockroach Labs expect "
+                    + "(#121942). Its followers still commit its requests for an expiration lease, "
+                    + "the last one 4 s behind the first, so that ends after 10 s to 13 s."),
     /** Its store is stuck, with all replicas; what else runs there goes on. */
     STUCK_ACTOR(
             "stuck actor",
