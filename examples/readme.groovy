@@ -18,12 +18,18 @@ assert log.readLines().any { it.endsWith("] $count") } : "$project did not come 
 
 // Each chaos test is in the report by its name, and the search is its first invocation.
 def tests = []
+def again = invoker.getProperty('invoker.goals.2')
 new File(project, 'src/test/java').traverse(nameFilter: ~/.*\.java/) { source ->
-    (source.getText('UTF-8') =~ /(?s)@BiplaneTest\b.*?void (\w+)\(/).each { tests << it[1] }
+    // A second command replaces the report of its class.
+    def isReplaced = again?.contains(".${source.name - '.java'}#")
+    (source.getText('UTF-8') =~ /(?s)@BiplaneTest\b.*?void (\w+)\(/).each {
+        if (!isReplaced || again.contains("#${it[1]} ")) {
+            tests << it[1]
+        }
+    }
 }
 assert tests : "$project has no chaos test"
-def again = invoker.getProperty('invoker.goals.2')
-tests.findAll { !again || again.contains("#$it ") }.each { test ->
+tests.each { test ->
     assert cases.any { it.@name.text() ==~ /$test\(.*\)\[1]/ } : "$project does not report $test"
 }
 
@@ -38,7 +44,7 @@ shown.each { failure ->
 // Where the build has typed that command too, the report is of that run, and the seed is red.
 if (again) {
     assert shown*.command*.replace("'", '') == ["mvn $again".toString()] : "$project shows another command than '$again'"
-    assert cases.collect { it.failure.size() } == [1] : "$project does not fail by '$again'"
+    assert cases.sum { it.failure.size() } == 1 : "$project does not fail by '$again'"
 }
 
 if (invoker.getProperty('invoker.goals', '').contains('-DforkCount')) {

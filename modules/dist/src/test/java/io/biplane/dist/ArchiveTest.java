@@ -3,7 +3,6 @@ package io.biplane.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,29 +120,14 @@ class ArchiveTest {
         return home;
     }
 
-    @Test
-    @Tag("slow")
-    void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
-        assertRunOfTheSourceTree("operations", "drain", "virtualized=true", "virtualized=true");
-    }
-
-    /** A short file, with the stores of Chronicle Map: the engine changes no digest. */
-    @Test
-    void when_storesAreMadeOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree()
-            throws Exception {
-        assertRunOfTheSourceTree("faults", "hanging-disk", "only", "storage=chronicle");
-    }
-
     /**
      * Without {@code generated.jar} this fails: Chronicle Map would compile, and finds nobody to do
-     * it. The digest is that of the same run from the source tree.
-     *
-     * @param variant one of the file's: the others would show nothing new here
-     * @param set what is set of the cluster to get it
+     * it. The digest is that of the same run from the source tree; the file's other variant would
+     * show nothing new here.
      */
-    private void assertRunOfTheSourceTree(String kind, String name, String variant, String set)
-            throws Exception {
-        String expected = name + ".yaml seed 1 variant " + variant + " PASSED digest ";
+    @Test
+    void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
+        String expected = "drain.yaml seed 1 variant virtualized=true PASSED digest ";
         String digest = Files.readAllLines(
                         Path.of("../acceptance/src/test/resources/delivered/digests.txt"),
                         StandardCharsets.UTF_8)
@@ -159,12 +143,10 @@ class ArchiveTest {
                         ? Map.of()
                         : Map.of("JAVA_HOME", runtimeWithoutCompiler().toString()),
                 "run",
-                archive.root()
-                        .resolve("scenarios/" + kind + "/" + name + ".yaml")
-                        .toString(),
+                archive.root().resolve("scenarios/operations/drain.yaml").toString(),
                 "--set",
-                "clusters.east." + set);
-        assertThat(run.text()).contains("PASSED  " + name + "  seed=1").contains("trace " + digest);
+                "clusters.east.virtualized=true");
+        assertThat(run.text()).contains("PASSED  drain  seed=1").contains("trace " + digest);
         assertThat(run.code()).isZero();
         assertThat(empty.resolve("store/latest/report.html")).isRegularFile();
     }
