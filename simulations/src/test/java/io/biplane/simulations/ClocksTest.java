@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
+import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Load;
@@ -53,5 +54,42 @@ class ClocksTest {
         assertThat(cluster.node("n3").isRunning()).isTrue();
         clock.await(() -> !cluster.node("n3").isRunning()).within("10s");
         assertThat(cluster.node("n1").isRunning()).isTrue();
+    }
+
+    /** Clocks that are off from the start would take the jump beyond the limit. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "clocks.offset=0s")
+    void a_leaseholder_whose_clock_goes_back_says_so_and_serves_on(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        chaos.inject("clock_jump: { node: leaseholder(main.kv), by: -300ms }");
+        clock.run("2s");
+        assertThat(cluster.count("clock.jumped_back")).isPositive();
+        assertThat(cluster.nodes()).allMatch(node -> node.isLive());
+        assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_clock_that_jumps_to_and_fro_holds_nobody_up(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        for (int i = 0; i < 6; i++) {
+            chaos.inject("clock_jump: { node: leaseholder(main.kv), by: 150ms }, for: 100ms");
+            clock.run("300ms");
+        }
+        assertThat(cluster.count("clock.jumped_back")).isPositive();
+        assertThat(cluster.nodes()).allMatch(node -> node.isLive());
+        assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
+    }
+
+    /** By its own clock its lease would never end. */
+    @BiplaneTest(seeds = 1)
+    @Nodes(5)
+    void a_leaseholder_whose_clock_stands_still_ends_itself(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        chaos.inject("clock_skew: { node: " + holder + ", drift: -999999ppm }");
+        clock.await(() -> !cluster.node(holder).isRunning()).within("10s");
+        assertThat(cluster.nodes()).filteredOn(node -> node.isRunning()).hasSize(4);
     }
 }

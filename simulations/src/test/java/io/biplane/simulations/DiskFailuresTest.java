@@ -8,9 +8,11 @@ import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Fault;
+import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Disks that are lost, refuse, lie or rot: their node ends rather than say what is not so. */
@@ -76,5 +78,42 @@ class DiskFailuresTest {
         clock.await(restart::isOver).within("5s");
         assertThat(cluster.node(follower).isRunning()).isFalse();
         assertThat(cluster.hasLeaseholder("main.kv")).isTrue();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_ends_at_a_row_that_was_written_to_the_wrong_place(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        damageRowsUntilTheirLeaseholderEnds("misdirected_write", cluster, chaos, clock);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_node_ends_at_a_row_that_reads_as_before_it_was_written(
+            Cluster cluster, Chaos chaos, SimClock clock) {
+        damageRowsUntilTheirLeaseholderEnds("stale_read", cluster, chaos, clock);
+    }
+
+    /** The damage falls on any row, and few rows are read again. */
+    private static void damageRowsUntilTheirLeaseholderEnds(
+            String by, Cluster cluster, Chaos chaos, SimClock clock) {
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        for (int i = 0; i < 200 && cluster.node(holder).isRunning(); i++) {
+            chaos.inject("damage_disk: { node: " + holder + ", store: rows, by: " + by + " }");
+            clock.run("20ms");
+        }
+        assertThat(cluster.count("disk.ended_process")).isEqualTo(1);
+        assertThat(cluster.node(holder).isRunning()).isFalse();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_leaseholder_with_every_other_sync_slow_keeps_its_lease(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        String holder = cluster.node("leaseholder(main.kv)").name();
+        Duration before = clock.now();
+        chaos.inject("slow_disk: { node: " + holder + ", sync: 1ms or 100ms in 50% }");
+        clock.run("2s");
+        assertThat(load.since(before).slowest())
+                .isBetween(Duration.ofMillis(100), Duration.ofSeconds(1));
+        assertThat(load.errors()).isZero();
+        assertThat(cluster.node("leaseholder(main.kv)").name()).isEqualTo(holder);
     }
 }

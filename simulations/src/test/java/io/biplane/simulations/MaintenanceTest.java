@@ -9,6 +9,7 @@ import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
 import io.biplane.junit.sim.VirtualCluster;
 
 import java.time.Duration;
@@ -60,5 +61,32 @@ class MaintenanceTest {
                 .within("60s");
         clock.await(() -> main.version().equals("24.1")).within("60s");
         assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_lease_that_is_handed_round_holds_nobody_up(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        for (int i = 0; i < 8; i++) {
+            String next = cluster.node("follower(main.kv)").name();
+            Fault transfer = chaos.inject("transfer_lease: { range: main.kv, to: " + next + " }");
+            clock.await(transfer::isOver).within("1s");
+            clock.run("200ms");
+            assertThat(cluster.node("leaseholder(main.kv)").name()).isEqualTo(next);
+        }
+        assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_setting_changes_while_clients_work(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        Sql system = cluster.virtualCluster("system").sql();
+        String show = "SHOW CLUSTER SETTING server.time_until_store_dead";
+        List<List<Object>> before = system.query(show);
+        chaos.inject("set_setting: { setting: server.time_until_store_dead, value: 10m }");
+        clock.await(() -> !system.query(show).equals(before)).within("2s");
+        clock.run("500ms");
+        assertThat(load.errors()).isZero();
+        assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
     }
 }

@@ -97,4 +97,108 @@ class NetworkFailuresTest {
         clock.run("5s");
         assertThat(cluster.nodes()).allMatch(node -> node.isLive());
     }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(5)
+    void a_minority_is_given_up_and_taken_back(Cluster cluster, Chaos chaos, SimClock clock) {
+        Fault cut = chaos.partition("any_minority", "others");
+        clock.await(() -> cluster.nodes().stream().anyMatch(node -> !node.isLive()))
+                .within("15s");
+        assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
+        cut.heal();
+        clock.await(() -> cluster.nodes().stream().allMatch(node -> node.isLive()))
+                .within("20s");
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(5)
+    @Scenario(set = "clusters.*.replicas={ main.kv: { nodes: [n1, n2, n3], lease: n1 } }")
+    void requests_go_by_way_of_the_node_that_reaches_both_halves(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        chaos.partition("[n1, n2]", "[n4, n5]");
+        clock.await(() -> cluster.count("kv.proxy") > 0).within("10s");
+        clock.await(() -> load.slowest().toSeconds() < 10).within("5s");
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = {"load.kv.timeout=500ms", "load.kv.rate=20/s"})
+    void clients_on_the_smaller_side_are_not_served_though_the_larger_could(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        String alone = cluster.node("leaseholder(main.kv)").name();
+        Fault cut = chaos.inject("partition: { between: [[%s], [others]], clients: with %s }"
+                .formatted(alone, alone));
+        clock.await(() -> cluster.hasLeaseholder("main.kv")
+                        && !cluster.node("leaseholder(main.kv)").name().equals(alone))
+                .within("15s");
+        Duration replaced = clock.now();
+        clock.run("5s");
+        assertThat(load.since(replaced).acknowledged()).isZero();
+        cut.heal();
+        clock.await(() -> load.since(replaced).acknowledged() > 0).within("10s");
+    }
+
+    /** Without the cut the follower would keep the lease, and come to lead. */
+    @BiplaneTest(seeds = 1)
+    void a_leader_takes_the_lease_back_from_a_holder_that_it_cannot_reach(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        String leader = cluster.node("leader(main.kv)").name();
+        String follower = cluster.node("follower(main.kv)").name();
+        // Over a long way the lease arrives well before leadership can.
+        chaos.inject("slow_network: { from: " + leader + ", to: " + follower + ", extra: 200ms }");
+        chaos.inject("transfer_lease: { range: main.kv, to: " + follower + " }");
+        clock.await(() -> holdsTheLease(cluster, follower)).within("2s");
+        chaos.partition(leader, follower);
+        clock.await(() -> holdsTheLease(cluster, leader)).within("12s");
+        Duration back = clock.now();
+        clock.await(() -> load.since(back).acknowledged() > 0).within("10s");
+    }
+
+    private static boolean holdsTheLease(Cluster cluster, String node) {
+        return cluster.hasLeaseholder("main.kv")
+                && cluster.node("leaseholder(main.kv)").name().equals(node);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void clients_behind_a_slow_link_wait_for_the_way_there_and_back(
+            Chaos chaos, Load load, SimClock clock) {
+        Duration before = clock.now();
+        chaos.inject("slow_network: { from: follower(main.kv), extra: 50ms }");
+        clock.run("1s");
+        assertThat(load.since(before).slowest())
+                .isBetween(Duration.ofMillis(100), Duration.ofSeconds(1));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void the_slowest_answer_feels_the_rare_delay_and_not_the_mean(
+            Chaos chaos, Load load, SimClock clock) {
+        Duration before = clock.now();
+        chaos.inject("slow_network: { from: leaseholder(main.kv), extra: 1ms or 200ms in 5% }");
+        clock.run("2s");
+        assertThat(load.since(before).slowest())
+                .isBetween(Duration.ofMillis(200), Duration.ofMillis(1800));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_burst_of_loss_costs_time_and_nothing_else(Chaos chaos, Load load, SimClock clock) {
+        Fault bursts = chaos.inject(
+                "slow_network: { from: leaseholder(main.kv), loss: 20%, burst: 300ms }");
+        clock.await(() -> load.slowest().toMillis() > 200).within("20s");
+        bursts.heal();
+        clock.await(() -> load.slowest().toSeconds() < 8).within("8s");
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "load.kv.value_size=8KiB")
+    void large_rows_queue_up_at_a_narrow_link(Chaos chaos, Load load, SimClock clock) {
+        Fault narrow =
+                chaos.inject("slow_network: { from: follower(main.kv), bandwidth: 64KiB/s }");
+        clock.await(() -> load.slowest().toMillis() > 500).within("5s");
+        narrow.heal();
+        clock.await(() -> load.slowest().toSeconds() < 2).within("2s");
+        assertThat(load.errors()).isZero();
+    }
 }

@@ -3,8 +3,10 @@ package io.biplane.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
+import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -44,8 +46,54 @@ class VirtualClustersTest {
         assertThat(sql.refusal("SELECT count(*) FROM kv")).isEqualTo("08000");
         system.execute("ALTER VIRTUAL CLUSTER main START SERVICE SHARED");
         Duration started = clock.now();
-        clock.run("5s");
+        // The balancer takes some seconds to mark the nodes up.
+        clock.await(() -> load.since(started).acknowledged() > 0).within("10s");
         assertThat(sql.query("SELECT count(*) > 0 FROM kv")).containsExactly(List.of(true));
-        assertThat(load.since(started).acknowledged()).isPositive();
+    }
+
+    /** No row is left to be checked in the end. */
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "expect.always=[raft_safety, single_leaseholder, tenant_isolation]")
+    void a_virtual_cluster_is_dropped_only_once_its_service_is_stopped(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        Sql system = cluster.virtualCluster("system").sql();
+        assertThat(system.refusal("DROP VIRTUAL CLUSTER main")).isEqualTo("55000");
+        assertThat(load.errors()).isZero();
+        system.execute("ALTER VIRTUAL CLUSTER main STOP SERVICE");
+        clock.await(() -> cluster.count("tenant.stopped") == 3).within("10s");
+        Fault drop = chaos.inject("sql: DROP VIRTUAL CLUSTER main");
+        clock.await(drop::isOver).within("5s");
+        Duration dropped = clock.now();
+        assertThat(system.query("SHOW VIRTUAL CLUSTERS")).noneMatch(row -> row.contains("main"));
+        clock.run("1s");
+        assertThat(load.since(dropped).acknowledged()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_server_that_is_cut_off_from_storage_holds_up_its_own_clients_alone(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        Fault cut =
+                chaos.inject("stall_actor: { node: n1, actor: virtual-clusters/main/kv-client }");
+        clock.await(() -> load.slowest().toMillis() > 500).within("2s");
+        Duration asked = clock.now();
+        cluster.virtualCluster("system").sql().query("SHOW VIRTUAL CLUSTERS");
+        assertThat(clock.now().minus(asked)).isLessThan(Duration.ofMillis(100));
+        cut.heal();
+        clock.await(() -> load.slowest().toSeconds() < 1).within("1s");
+        assertThat(load.errors()).isZero();
+    }
+
+    /** Nothing protects the quiet one: admission control is left out. */
+    @BiplaneTest(seeds = 1)
+    @Scenario("noisy-neighbour.yaml")
+    void a_quiet_virtual_cluster_waits_for_the_core_that_a_noisy_one_takes(
+            Cluster cluster, SimClock clock) {
+        Load app = cluster.load("app");
+        clock.run("2s");
+        Duration calm = app.slowest();
+        Duration noisy = clock.now();
+        clock.run("500ms");
+        assertThat(app.since(noisy).slowest()).isGreaterThan(calm.multipliedBy(3));
+        assertThat(app.errors()).isZero();
     }
 }
