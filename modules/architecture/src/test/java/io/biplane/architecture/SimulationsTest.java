@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The suites in {@code simulations} have a test for each fault that the language has. */
+/**
+ * The suites in {@code simulations} have a test for each fault that the language has, and for each
+ * verb that the tables of faults name.
+ */
 class SimulationsTest {
     private static final String CHAOS =
             "modules/junit/src/main/java/io/biplane/junit/sim/Chaos.java";
@@ -24,8 +27,40 @@ class SimulationsTest {
 
     private static final Pattern INJECTED = Pattern.compile("chaos\\.inject\\(\\s*\"(\\w+):");
 
+    /** A row of a table of faults, and its second cell. */
+    private static final Pattern STEP_CELL =
+            Pattern.compile("(?m)^\\|[^|]*\\|([^|]*)\\|[^|]*\\|[^|]*\\|$");
+
+    /** The word with which a piece of code begins. */
+    private static final Pattern FIRST_WORD = Pattern.compile("`(\\w+)[^`]*`");
+
     @Test
     void every_fault_is_injected_by_a_test() throws ReflectiveOperationException {
+        List<String> faults = facts(Verb.class).stream()
+                .filter(VerbFacts::fault)
+                .map(VerbFacts::word)
+                .toList();
+
+        assertThat(faults).contains("kill").isSubsetOf(injected());
+    }
+
+    @Test
+    void every_verb_in_the_tables_of_faults_is_injected_by_a_test()
+            throws ReflectiveOperationException {
+        List<String> verbs = facts(Verb.class).stream().map(VerbFacts::word).toList();
+        List<String> named = STEP_CELL
+                .matcher(RepositoryText.all().get("docs/faults.md"))
+                .results()
+                .flatMap(row -> FIRST_WORD.matcher(row.group(1)).results())
+                .map(code -> code.group(1))
+                .filter(verbs::contains)
+                .distinct()
+                .toList();
+
+        assertThat(named).contains("partition", "wipe", "finalize", "sql").isSubsetOf(injected());
+    }
+
+    private static TreeSet<String> injected() {
         Map<String, String> texts = RepositoryText.all();
         StringBuilder suites = new StringBuilder();
         texts.forEach((file, text) ->
@@ -37,19 +72,17 @@ class SimulationsTest {
                 .results()
                 .filter(form -> suites.indexOf("chaos." + form.group(1) + "(") >= 0)
                 .forEach(form -> injected.add(form.group(2)));
-
-        assertThat(faults(Verb.class)).contains("kill").isSubsetOf(injected);
+        return injected;
     }
 
-    private static List<String> faults(Class<?> verbs) throws ReflectiveOperationException {
+    private static List<VerbFacts> facts(Class<?> verbs) throws ReflectiveOperationException {
         if (!verbs.isSealed()) {
-            VerbFacts facts = (VerbFacts) verbs.getField("FACTS").get(null);
-            return facts.fault() ? List.of(facts.word()) : List.of();
+            return List.of((VerbFacts) verbs.getField("FACTS").get(null));
         }
-        List<String> words = new ArrayList<>();
+        List<VerbFacts> facts = new ArrayList<>();
         for (Class<?> verb : verbs.getPermittedSubclasses()) {
-            words.addAll(faults(verb));
+            facts.addAll(facts(verb));
         }
-        return words;
+        return facts;
     }
 }
