@@ -66,7 +66,7 @@ public record FailureClass(Kind kind, String name, String witness)
 
     /** Quoted text and innermost brackets, with a type's name before them. */
     private static final Pattern ENCLOSED = Pattern.compile(
-            "'[^']*'|\"[^\"]*\"|\\w*(?:\\([^()\\[\\]{}]*\\)|\\[[^()\\[\\]{}]*]|\\{[^()\\[\\]{}]*})");
+            "'[^']*'|\"[^\"]*\"|(?<!\\w)\\w*+(?:\\([^()\\[\\]{}]*\\)|\\[[^()\\[\\]{}]*]|\\{[^()\\[\\]{}]*})");
 
     /** {@code n3}, {@code r17}: the letters say what it is. */
     private static final Pattern NUMBERED = Pattern.compile("([a-z]{1,2})[0-9]+");
@@ -82,7 +82,7 @@ public record FailureClass(Kind kind, String name, String witness)
     private static final Pattern OPENING = Pattern.compile("\\D*|G[0-2][a-c]?");
 
     /** Values in a row; how many there are is chance, too. */
-    private static final Pattern SEVERAL = Pattern.compile("(?<!\\S)([a-z]{0,2}#)(?:,? \\1)+");
+    private static final Pattern SEVERAL = Pattern.compile("(?<!\\S)([a-z]{0,2}#)(?:,? \\1)++");
 
     /** The class of a run that the simulator did not finish. */
     static FailureClass of(RunCrashed crash) {

@@ -190,6 +190,17 @@ class FailureClassTest {
                 new SourcePosition("f", 1, 1, ""));
     }
 
+    /** The first took time with the square of its length, the second more than the stack has. */
+    @Test
+    void a_value_of_a_megabyte_and_a_long_list_of_values_are_values() {
+        assertThat(FailureClass.ofInvariant("row " + "x".repeat(1 << 20) + "7 is lost")
+                        .toString())
+                .isEqualTo("row # is lost");
+        assertThat(FailureClass.ofInvariant("rows " + "7, ".repeat(100_000) + "8 are lost")
+                        .toString())
+                .isEqualTo("rows # are lost");
+    }
+
     @Test
     void a_heap_that_is_full_is_one_class_wherever_it_shows() {
         assertThat(FailureClass.ofException(new OutOfMemoryError("Java heap space"))
