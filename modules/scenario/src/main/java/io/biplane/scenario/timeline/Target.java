@@ -18,17 +18,23 @@ public sealed interface Target {
         return !(this instanceof Named named) || named.node().equals(machine);
     }
 
+    /** The cluster to which a group, a place or a gateway is kept; else empty. */
+    default String cluster() {
+        return "";
+    }
+
     /** Whether it surely lies in that one of several clusters. */
     default boolean isIn(String cluster) {
         Object named = this instanceof OfRange role ? role.range() : this;
-        return named.toString().startsWith(cluster + ".");
+        return cluster().isEmpty()
+                ? named.toString().startsWith(cluster + ".")
+                : cluster().equals(cluster);
     }
 
     /** Whether it may come down to a node of that one of several clusters. */
     default boolean mayBeIn(String cluster) {
-        boolean namesOne = this instanceof Named
-                || this instanceof OfRange
-                || this instanceof Group group && !group.cluster().isEmpty();
+        boolean namesOne =
+                this instanceof Named || this instanceof OfRange || !cluster().isEmpty();
         return !namesOne || isIn(cluster);
     }
 
@@ -56,16 +62,6 @@ public sealed interface Target {
     record Gateway(String cluster, String load, int clientNumber, SourcePosition position)
             implements Target {
         @Override
-        public boolean isIn(String other) {
-            return cluster.equals(other);
-        }
-
-        @Override
-        public boolean mayBeIn(String other) {
-            return cluster.isEmpty() || isIn(other);
-        }
-
-        @Override
         public String toString() {
             return "gateway(" + load + "-" + clientNumber + ")";
         }
@@ -86,16 +82,6 @@ public sealed interface Target {
      */
     record OfPlace(String cluster, PlaceKind kind, String place, SourcePosition position)
             implements Target {
-        @Override
-        public boolean isIn(String other) {
-            return cluster.equals(other);
-        }
-
-        @Override
-        public boolean mayBeIn(String other) {
-            return cluster.isEmpty() || isIn(other);
-        }
-
         @Override
         public String toString() {
             return kind.name().toLowerCase(Locale.ROOT) + "(" + place + ")";
