@@ -660,7 +660,7 @@ class SwarmMishapsTest {
     @Test
     void a_swarm_that_goes_on_elsewhere_keeps_the_draws_of_its_corpus() throws IOException {
         String file = file("tiny.yaml", TINY);
-        file("store/swarm-corpus.tsv", "2\tunknown\t" + file + "\t7,9\n");
+        file("store/swarm-corpus.tsv", "2\tunknown\t" + file + "\t7,9,4@0.5s\n");
         AtomicLong now = new AtomicLong();
         Session late = session(new Session(), seed -> {}).with(() -> now.addAndGet(1_000_000_000L));
         assertThat(told(late, 3, file, "--seeds=1..2", "--budget=1ms"))
@@ -669,7 +669,9 @@ class SwarmMishapsTest {
         Path other = folder.resolve("other");
         told(0, file, "--seeds=1..2", "--repeat=0", "--resume=" + current(), "--out=" + other);
 
-        assertThat(other.resolve("current/results.jsonl")).content().contains("--draws-of 7,9");
+        assertThat(other.resolve("current/results.jsonl"))
+                .content()
+                .contains("--draws-of 7,9,4@0.5s");
     }
 
     @Test

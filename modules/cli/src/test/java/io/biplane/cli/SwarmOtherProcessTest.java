@@ -9,6 +9,7 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.verdict.Finding;
@@ -183,7 +184,7 @@ class SwarmOtherProcessTest {
         SwarmCoordinator.Work work = new SwarmCoordinator.Work(
                 "0.0.1-old",
                 new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", SMALL)), List.of(), 1),
-                number -> new ToWorker.Job(number, 0, 1, List.of()),
+                number -> new ToWorker.Job(number, 0, 1, Lineage.NONE),
                 leases);
         Heard heard = new Heard(new CopyOnWriteArrayList<>());
         try (SwarmCoordinator swarm =

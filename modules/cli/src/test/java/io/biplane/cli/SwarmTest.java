@@ -320,8 +320,8 @@ class SwarmTest {
                 .filter(line -> line.contains("--draws-of"))
                 .findFirst()
                 .orElseThrow();
-        Matcher again =
-                Pattern.compile("--seed ([0-9]+) --swarm --draws-of ([0-9,]+)").matcher(explored);
+        Matcher again = Pattern.compile("--seed ([0-9]+) --swarm --draws-of ([0-9,@.s]+)")
+                .matcher(explored);
         assertThat(again.find()).isTrue();
         String before = made.remove(Long.parseLong(again.group(1)));
         session("c")
@@ -363,15 +363,20 @@ class SwarmTest {
         Map<Long, String> made = new ConcurrentSkipListMap<>();
         ScenarioEngine quick = quick(made);
         String file = folder.resolve("small.yaml").toString();
-        session("x").with(quick).run("run", file, "--seed", "3", "--swarm", "--draws-of", "17,402");
+        session("x")
+                .with(quick)
+                .run("run", file, "--seed", "3", "--swarm", "--draws-of", "17,402,9@0.5s");
         String drawn = made.remove(3L);
         Path corpus = Files.createDirectory(folder.resolve("a")).resolve("swarm-corpus.tsv");
-        Files.writeString(corpus, "3\tx\t" + file + "\t17,402\n");
+        Files.writeString(corpus, "3\tx\t" + file + "\t17,402,9@0.5s\n");
 
         assertThat(run(session("a").with(quick), "--seeds", "1..3", "--no-explore"))
                 .isZero();
         assertThat(made.get(3L)).as("each seed draws for itself").isNotEqualTo(drawn);
-        assertThat(corpus).as("which says nothing of that run").content().endsWith("\t17,402\n");
+        assertThat(corpus)
+                .as("which says nothing of that run")
+                .content()
+                .endsWith("\t17,402,9@0.5s\n");
 
         Session failing = session("a").with((request, observer) -> {
             RunResult result = quick.run(request, observer);
@@ -386,7 +391,7 @@ class SwarmTest {
                 .content()
                 .hasLineCount(1)
                 .doesNotStartWith("3\tx\t")
-                .endsWith("\t17,402\n");
+                .endsWith("\t17,402,9@0.5s\n");
 
         assertThat(run(session("a").with(quick), "--seeds", "1..3")).isZero();
         assertThat(corpus).as("it has held").isEmptyFile();
@@ -443,7 +448,9 @@ class SwarmTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        ChangesSeen.of(Map.of(ChangesSeen.WHOLE_RUN, Map.of(kind, 1L))),
+                        ChangesSeen.of(Map.of(
+                                ChangesSeen.WHOLE_RUN,
+                                Map.of(kind, new ChangesSeen.Count().add(0)))),
                         Map.of()),
                 only.details());
         return new RunResult(request.header(), List.of(changed), result.verdict());

@@ -8,6 +8,7 @@ import io.biplane.cli.shrink.Failing;
 import io.biplane.cli.shrink.Judge;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.runner.api.RunObserver;
@@ -70,7 +71,7 @@ final class Blaming {
         Scenario scenario = needed(baseline);
         Rewritten written = new Rewritten(
                 scenario,
-                failing.source(environment),
+                failing.source(environment).map(ScenarioFile::withoutSplices),
                 baseline.scenario().variant().label(),
                 baseline.judged().fired());
         BooleanSupplier over = () -> environment.interruption().isRequested()

@@ -5,7 +5,10 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.ShellWord;
@@ -22,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** Values that go before the scenario file's own. */
 public final class ScenarioFlags {
@@ -95,14 +97,13 @@ public final class ScenarioFlags {
 
     @Option(
             names = "--draws-of",
-            paramLabel = "SEED,SEED...",
-            hideParamSyntax = true,
-            split = ",",
+            paramLabel = "SEED[@TIME],...",
             description =
                     "With --swarm: seeds that draw the run's faults and conditions instead of --seed;"
-                            + " the first all, each later one a part anew. So biplane swarm comes"
+                            + " the first all, each later one a part anew. One with a time, as 17@12.5s,"
+                            + " makes all other decisions until then. So biplane swarm comes"
                             + " back to what led to something new.")
-    private List<Long> drawsOf = new ArrayList<>();
+    private String drawsOf = "";
 
     /**
      * Those that {@link #arguments} has given.
@@ -161,9 +162,23 @@ public final class ScenarioFlags {
         if (!swarm) {
             return read;
         }
-        ScenarioFile swarming = read.swarming(drawsOf);
+        ScenarioFile swarming = read.swarming(lineage("--draws-of", drawsOf));
         swarming.scenarios(swarming.seed()); // what a swarm draws for this seed is not checked yet
         return swarming;
+    }
+
+    /**
+     * Reads the value of a flag that names what a run has of other seeds.
+     *
+     * @throws CommandFailure when it is none
+     */
+    public static Lineage lineage(String flag, String text) {
+        try {
+            return LineageText.parse(text);
+        } catch (BadValue wrong) {
+            throw CommandFailure.usage(flag + " " + text + ": " + wrong.getMessage()
+                    + "; write it as the swarm has told it, such as 5,402,17@12.5s");
+        }
     }
 
     /** The same of a text that another machine has in a file of that name. */
@@ -345,9 +360,7 @@ public final class ScenarioFlags {
             given.add(List.of("--swarm"));
         }
         if (!drawsOf.isEmpty()) {
-            given.add(List.of(
-                    "--draws-of",
-                    drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","))));
+            given.add(List.of("--draws-of", drawsOf));
         }
         settings.forEach(setting -> given.add(List.of("--set", setting)));
         return given;

@@ -1,6 +1,9 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.types.LineageText;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -26,7 +29,6 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Seeds that were broken, kept in the store, so that the next swarm of the same files begins with
@@ -35,8 +37,8 @@ import java.util.stream.Stream;
  * @param path of the file; need not exist
  */
 record Corpus(Path path) {
-    private static final Pattern LINE = Pattern.compile(
-            "(\\d{1,18})\\t([^\\t]+)\\t([^\\t]+)(?:\\t(\\d{1,18}(?:,\\d{1,18})*))?");
+    private static final Pattern LINE =
+            Pattern.compile("(\\d{1,18})\\t([^\\t]+)\\t([^\\t]+)(?:\\t([^\\t]+))?");
 
     private static final Pattern QUOTED = Pattern.compile("\"((?:[\\w.*+-]|%\\p{XDigit}{2})++)\"");
 
@@ -51,13 +53,9 @@ record Corpus(Path path) {
      * @param buildId that it was broken with; another build may make another run of it
      * @param flags by which the swarm had changed its file; empty for none
      * @param file path of the scenario
-     * @param drawsOf seeds that drew its faults and conditions; empty: it drew them itself
+     * @param drawsOf what it had of other seeds
      */
-    record Entry(long seed, String buildId, String flags, String file, List<Long> drawsOf) {
-        Entry {
-            drawsOf = List.copyOf(drawsOf);
-        }
-
+    record Entry(long seed, String buildId, String flags, String file, Lineage drawsOf) {
         boolean isOf(SwarmRun run) {
             return seed == run.seed() && drawsOf.equals(run.drawsOf()) && isOfFile(run.file());
         }
@@ -87,16 +85,12 @@ record Corpus(Path path) {
 
         String words() {
             return "seed " + seed + " of " + file
-                    + (drawsOf.isEmpty() ? "" : " with the draws of " + draws());
-        }
-
-        private String draws() {
-            return drawsOf.stream().map(String::valueOf).collect(Collectors.joining(","));
+                    + (drawsOf.isEmpty() ? "" : " with the draws of " + drawsOf);
         }
 
         String line() {
             return seed + "\t" + (buildId + " " + flags).strip() + "\t" + cell(file)
-                    + (drawsOf.isEmpty() ? "" : "\t" + draws()) + "\n";
+                    + (drawsOf.isEmpty() ? "" : "\t" + drawsOf) + "\n";
         }
     }
 
@@ -137,22 +131,29 @@ record Corpus(Path path) {
             if (text.isBlank()) {
                 continue;
             }
-            if (!line.matches()) {
+            Optional<Lineage> drawsOf = line.matches() ? lineage(line.group(4)) : Optional.empty();
+            if (drawsOf.isEmpty()) {
                 throw CommandFailure.usage(path + " has a line that is no seed, build and file: '"
                         + text + "'; remove the line, or the file");
             }
-            List<Long> drawsOf = line.group(4) == null
-                    ? List.of()
-                    : Stream.of(line.group(4).split(",")).map(Long::valueOf).toList();
             String[] build = (line.group(2) + " ").split(" ", 2);
             entries.add(new Entry(
                     Long.parseLong(line.group(1)),
                     build[0],
                     build[1].strip(),
                     fileOf(line.group(3)),
-                    drawsOf));
+                    drawsOf.get()));
         }
         return entries;
+    }
+
+    /** Empty if the cell, which may be missing, is none. */
+    static Optional<Lineage> lineage(String cell) {
+        try {
+            return Optional.of(cell == null ? Lineage.NONE : LineageText.parse(cell));
+        } catch (BadValue none) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -229,7 +230,7 @@ record Corpus(Path path) {
      *
      * @param tell takes what there is to say of them
      */
-    Map<Integer, List<Long>> first(
+    Map<Integer, Lineage> first(
             Orders orders,
             List<String> changes,
             boolean explores,
@@ -247,7 +248,7 @@ record Corpus(Path path) {
                 || orders.isPossible(numbers.get(entry.name()), entry.drawsOf());
         Collection<Entry> entries =
                 toRun(List.copyOf(files), seeds, changes, explores, isPossible, tell);
-        Map<Integer, List<Long>> first = new TreeMap<>();
+        Map<Integer, Lineage> first = new TreeMap<>();
         for (Entry broken : entries) {
             first.put(numbers.get(broken.name()), broken.drawsOf());
         }

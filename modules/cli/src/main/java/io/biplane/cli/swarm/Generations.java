@@ -1,20 +1,19 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.clustered.lease.Leases;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.Exploration;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Opens the runs of a swarm, a generation at a time, and says which seeds draw the faults and
- * conditions of each. A generation learns from those before the last one, run by run in order of
- * their numbers: so what it is made of does not depend on who was quicker, and nobody waits for the
- * slowest run.
+ * Opens the runs of a swarm, a generation at a time, and says what each has of other seeds. A
+ * generation learns from those before the last one, run by run in order of their numbers: so what
+ * it is made of does not depend on who was quicker, and nobody waits for the slowest run.
  *
  * <p>Thread-safe.
  */
@@ -29,7 +28,7 @@ final class Generations {
     /** By number; of those that are learnt from only what is needed no more is gone. */
     private final Map<Integer, SwarmRun> ended = new TreeMap<>();
     /** By number; of runs that were broken before, and of those that are open and have learnt. */
-    private final Map<Integer, List<Long>> drawsOf = new TreeMap<>();
+    private final Map<Integer, Lineage> drawsOf = new TreeMap<>();
     /** Runs that were learnt from. */
     private int learnt;
 
@@ -39,7 +38,7 @@ final class Generations {
      * @param kept by number, the draws with which runs were broken before: they have them again,
      *     whatever is learnt
      */
-    Generations(Orders orders, Leases leases, Map<Integer, List<Long>> kept) {
+    Generations(Orders orders, Leases leases, Map<Integer, Lineage> kept) {
         this.orders = orders;
         this.leases = leases;
         kept.forEach((number, draws) -> drawsOf.put(number, ifPossible(number, draws)));
@@ -47,9 +46,9 @@ final class Generations {
         leases.open(2 * SIZE);
     }
 
-    /** Seeds that draw the faults and conditions of a run that is open; empty: its own. */
-    synchronized List<Long> drawsOf(int number) {
-        return drawsOf.getOrDefault(number, List.of());
+    /** What a run that is open has of other seeds. */
+    synchronized Lineage drawsOf(int number) {
+        return drawsOf.getOrDefault(number, Lineage.NONE);
     }
 
     /**
@@ -87,12 +86,12 @@ final class Generations {
         return true;
     }
 
-    private List<Long> draw(int number) {
+    private Lineage draw(int number) {
         Exploration exploration = explorations.get(orders.file(number).file());
         return ifPossible(number, exploration.drawsOf(orders.seed(number)));
     }
 
-    private List<Long> ifPossible(int number, List<Long> draws) {
-        return orders.isPossible(number, draws) ? draws : List.of();
+    private Lineage ifPossible(int number, Lineage draws) {
+        return orders.isPossible(number, draws) ? draws : Lineage.NONE;
     }
 }

@@ -6,6 +6,7 @@ import io.biplane.cli.process.BuildId;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.message.Json;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.runner.api.ShellWord;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -27,7 +28,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The runs of a swarm that are over, in full, one a line behind the swarm's id. Whatever ends the
@@ -37,7 +37,7 @@ record Journal(Path path) {
     private static final String NAME = "journal.jsonl";
 
     /** Behind the id: a run's number, and the seeds that draw it. */
-    private static final Pattern FIRST = Pattern.compile(" (\\d+)((?:,\\d+)*)");
+    private static final Pattern FIRST = Pattern.compile(" (\\d+)(?:,(\\S+))?");
 
     /** The end of its first line: the swarm's files, as its runs name them. */
     record Named(List<String> paths) {}
@@ -80,13 +80,13 @@ record Journal(Path path) {
             String id,
             String asked,
             List<String> paths,
-            Map<Integer, List<Long>> first,
+            Map<Integer, Lineage> first,
             List<SwarmRun> known)
             throws IOException {
         StringBuilder text = new StringBuilder(id);
         first.forEach((number, draws) -> {
             text.append(' ').append(number);
-            draws.forEach(seed -> text.append(',').append(seed));
+            text.append(draws.isEmpty() ? "" : "," + draws);
         });
         text.append('\t').append(Visible.line(asked));
         text.append('\t').append(Json.write(new Named(paths))).append('\n');
@@ -187,16 +187,13 @@ record Journal(Path path) {
     }
 
     /** What it was begun with, once it has been {@link #read}. */
-    Map<Integer, List<Long>> first() throws IOException {
-        Map<Integer, List<Long>> first = new TreeMap<>();
+    Map<Integer, Lineage> first() throws IOException {
+        Map<Integer, Lineage> first = new TreeMap<>();
         Matcher run = FIRST.matcher(Json.wholeLines(path).get(0).split("\t", 2)[0]);
         while (run.find()) {
             first.put(
                     Integer.valueOf(run.group(1)),
-                    Stream.of(run.group(2).split(","))
-                            .skip(1)
-                            .map(Long::valueOf)
-                            .toList());
+                    Corpus.lineage(run.group(2)).orElse(Lineage.NONE));
         }
         return first;
     }

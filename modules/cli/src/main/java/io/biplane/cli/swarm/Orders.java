@@ -3,6 +3,7 @@ package io.biplane.cli.swarm;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.SeedRun;
 
@@ -105,7 +106,7 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
     }
 
     /** A run as a worker is told of it. */
-    ToWorker.Job job(int number, List<Long> drawsOf) {
+    ToWorker.Job job(int number, Lineage drawsOf) {
         return new ToWorker.Job(number, number % files.size(), seed(number), drawsOf);
     }
 
@@ -134,7 +135,7 @@ record Orders(List<ScenarioFile> files, List<Long> seeds) {
     }
 
     /** What each of two runs had need not be possible at once, or in a file that has changed. */
-    boolean isPossible(int number, List<Long> drawsOf) {
+    boolean isPossible(int number, Lineage drawsOf) {
         try {
             file(number).swarming(drawsOf).scenarios(seed(number));
             return true;

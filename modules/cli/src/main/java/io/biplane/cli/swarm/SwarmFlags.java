@@ -3,11 +3,13 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
+import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.SwarmConsole;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.Floors;
 import io.biplane.testbed.runner.swarm.Swarm;
 
@@ -210,19 +212,20 @@ final class SwarmFlags {
     /** The value for the scenario's key {@code from}. */
     Optional<String> from() {
         return from.map(text -> {
-            if (!text.matches("[A-Za-z0-9_-]+(:[0-9]+(:[0-9]+(,[0-9]+)*)?)?")) {
+            if (!text.matches("[A-Za-z0-9_-]+(:[0-9]+(:[^:]+)?)?")) {
                 throw CommandFailure.usage(
                         "--from takes the name of a mark, or a name and a seed such as behind:17, not '"
                                 + text + "'");
             }
             String[] parts = text.split(":", -1);
-            return parts.length == 1
-                    ? text
-                    : "{ mark: " + parts[0] + ", seed: " + parts[1]
-                            + (parts.length > 2
-                                    ? ", draws_of: [" + parts[2].replace(",", ", ") + "]"
-                                    : "")
-                            + " }";
+            if (parts.length == 1) {
+                return text;
+            }
+            Lineage past = ScenarioFlags.lineage("--from", parts.length > 2 ? parts[2] : "");
+            List<String> splices = past.splices().stream().map(Lineage::text).toList();
+            return "{ mark: " + parts[0] + ", seed: " + parts[1]
+                    + (past.seeds().isEmpty() ? "" : ", draws_of: " + past.seeds())
+                    + (splices.isEmpty() ? "" : ", splice: " + splices) + " }";
         });
     }
 

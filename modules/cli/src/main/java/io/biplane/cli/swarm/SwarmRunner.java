@@ -16,6 +16,7 @@ import io.biplane.report.console.SwarmConsole;
 import io.biplane.report.swarm.SwarmFiles;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.api.ShellWord;
@@ -215,7 +216,7 @@ final class SwarmRunner {
     private record Plan(
             Orders orders,
             ToWorker.Order order,
-            Map<Integer, List<Long>> first,
+            Map<Integer, Lineage> first,
             List<SwarmRun> known,
             Optional<Path> earlier) {
         Journal begin(Path folder, String asked) throws IOException {
@@ -244,7 +245,7 @@ final class SwarmRunner {
                 .filter(orders::isWhole)
                 .toList();
         // With which run a class budget ends depends on the order.
-        Map<Integer, List<Long>> first =
+        Map<Integer, Lineage> first =
                 flags.classBudget() == ClassBudget.NONE ? first(corpus, orders) : new TreeMap<>();
         first.putAll(journal.first());
         // A link such as store/current is about to point elsewhere.
@@ -255,7 +256,7 @@ final class SwarmRunner {
         return Journal.words(files, seeds, changes.ofFiles(), flags.explores());
     }
 
-    private Map<Integer, List<Long>> first(Corpus corpus, Orders orders) throws IOException {
+    private Map<Integer, Lineage> first(Corpus corpus, Orders orders) throws IOException {
         return corpus.first(
                 orders, changes.ofFiles(), flags.explores(), buildId(), environment::tell);
     }
@@ -353,7 +354,7 @@ final class SwarmRunner {
         return BuildId.running();
     }
 
-    private Workers.Job job(ScenarioFile file, long seed, List<Long> drawsOf) {
+    private Workers.Job job(ScenarioFile file, long seed, Lineage drawsOf) {
         return new Workers.Job(
                 file.file(), seed, drawsOf, () -> header(file, file.swarming(drawsOf), seed));
     }

@@ -3,6 +3,7 @@ package io.biplane.cli.swarm;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunRequest;
@@ -55,9 +56,9 @@ record Workers(
     /**
      * A run to make.
      *
-     * @param drawsOf seeds that draw its faults and conditions; empty: its own
+     * @param drawsOf what it has of other seeds
      */
-    record Job(String file, long seed, List<Long> drawsOf, HeaderOf header) {}
+    record Job(String file, long seed, Lineage drawsOf, HeaderOf header) {}
 
     /** Makes what is known of a run before it begins. */
     @FunctionalInterface

@@ -2,6 +2,7 @@ package io.biplane.cli.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.Reach;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
@@ -54,10 +55,10 @@ class CorpusTest {
                         Set.of(1L),
                         List.of(),
                         true,
-                        entry -> !entry.drawsOf().contains(5L),
+                        entry -> !entry.drawsOf().seeds().contains(5L),
                         told::add))
                 .extracting(Corpus.Entry::drawsOf)
-                .containsExactly(List.of(2L));
+                .containsExactly(Lineage.of(List.of(2L)));
     }
 
     private static SwarmRun broken(String file) {
@@ -72,7 +73,7 @@ class CorpusTest {
                 Optional.empty(),
                 Reach.NONE,
                 SwarmRun.Confirmation.SAME,
-                List.of());
+                Lineage.NONE);
     }
 
     @Test
@@ -105,7 +106,7 @@ class CorpusTest {
                         Optional.empty(),
                         Reach.NONE,
                         SwarmRun.Confirmation.NOT_NEEDED,
-                        List.of())),
+                        Lineage.NONE)),
                 "dev",
                 List.of(),
                 told::add);

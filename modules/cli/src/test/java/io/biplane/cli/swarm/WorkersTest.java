@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.api.RunHeader;
 import io.biplane.testbed.runner.api.ScenarioEngine;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -29,7 +30,7 @@ class WorkersTest {
     };
 
     private static Workers.Job job(int number) {
-        return new Workers.Job("a.yaml", number, List.of(), () -> {
+        return new Workers.Job("a.yaml", number, Lineage.NONE, () -> {
             ScenarioFile file = ScenarioFile.parse(
                     "a.yaml", "{ scenario: a, clusters: { e: { nodes: 3 } } }", Overrides.NONE);
             return new RunHeader(file.scenarios(1), file.file(), "build", List.of());

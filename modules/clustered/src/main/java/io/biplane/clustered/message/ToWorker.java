@@ -1,5 +1,7 @@
 package io.biplane.clustered.message;
 
+import io.biplane.scenario.model.Lineage;
+
 import java.util.List;
 
 /** What a worker hears. */
@@ -45,13 +47,9 @@ public interface ToWorker {
      *
      * @param number among the runs of the swarm
      * @param file index among the files of its order
-     * @param drawsOf seeds that draw its faults and conditions; empty: its own
+     * @param drawsOf what it has of other seeds
      */
-    record Job(int number, int file, long seed, List<Long> drawsOf) {
-        public Job {
-            drawsOf = List.copyOf(drawsOf);
-        }
-    }
+    record Job(int number, int file, long seed, Lineage drawsOf) {}
 
     /** The result of a run has arrived; its worker may forget it. */
     record Kept(String order, int job) implements Sent {}

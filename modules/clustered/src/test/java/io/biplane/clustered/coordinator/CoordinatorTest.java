@@ -14,6 +14,7 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Tag;
@@ -37,9 +38,9 @@ class CoordinatorTest {
     private static final ToWorker.Order ORDER =
             new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", "")), List.of(), 1);
     private static final List<ToWorker.Job> JOBS = List.of(
-            new ToWorker.Job(0, 0, 1, List.of()),
-            new ToWorker.Job(1, 0, 2, List.of()),
-            new ToWorker.Job(2, 0, 3, List.of()));
+            new ToWorker.Job(0, 0, 1, Lineage.NONE),
+            new ToWorker.Job(1, 0, 2, Lineage.NONE),
+            new ToWorker.Job(2, 0, 3, Lineage.NONE));
 
     private final LinkedBlockingQueue<ToWorker> heard = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<Integer> results = new LinkedBlockingQueue<>();

@@ -7,6 +7,7 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.runner.swarm.Reach;
 import io.biplane.testbed.runner.swarm.SwarmRun;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -51,7 +52,7 @@ class SpoolTest {
                 Runs runs = new Runs(simulator, new Spool(own.file()), 1)) {
             runs.onMade(made::add);
             for (int job : jobs) {
-                runs.start(ORDER, new ToWorker.Job(job, 0, 10 + job, List.of()));
+                runs.start(ORDER, new ToWorker.Job(job, 0, 10 + job, Lineage.NONE));
             }
             assertThat(made.poll(1, TimeUnit.MINUTES)).isEqualTo(place(jobs[jobs.length - 1]));
             return own.file();
@@ -67,7 +68,7 @@ class SpoolTest {
                         seed, SeedRun.Ending.PASSED, List.of(), "", List.of(), List.of())),
                 Reach.NONE,
                 SwarmRun.Confirmation.NOT_NEEDED,
-                List.of());
+                Lineage.NONE);
     }
 
     @Test
@@ -96,8 +97,8 @@ class SpoolTest {
             return Optional.empty();
         };
         try (Runs runs = new Runs(simulator, new Spool(folder.resolve("spool")), 1)) {
-            runs.start(ORDER, new ToWorker.Job(0, 0, 10, List.of()));
-            runs.start(ORDER, new ToWorker.Job(1, 0, 11, List.of()));
+            runs.start(ORDER, new ToWorker.Job(0, 0, 10, Lineage.NONE));
+            runs.start(ORDER, new ToWorker.Job(1, 0, 11, Lineage.NONE));
             next.await();
 
             assertThat(runs.failure().map(Throwable::getCause)).contains(fatal);
@@ -138,7 +139,10 @@ class SpoolTest {
             try (SwarmCoordinator swarm = SwarmCoordinator.start(
                     ANY,
                     new SwarmCoordinator.Work(
-                            "build", ORDER, job -> new ToWorker.Job(job, 0, 10, List.of()), leases),
+                            "build",
+                            ORDER,
+                            job -> new ToWorker.Job(job, 0, 10, Lineage.NONE),
+                            leases),
                     arrived)) {
                 SwarmWorker worker = new SwarmWorker(
                         new SwarmWorker.Settings(swarm.address(), ANY, "build", 1, folder),

@@ -64,9 +64,7 @@ final class RunLines {
                         run.failure()
                                 .map(failure -> Visible.line(failure.toString()))
                                 .orElse(""),
-                        run.drawsOf().stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(",")))
+                        run.drawsOf().toString())
                 + "\n";
     }
 

@@ -147,8 +147,7 @@ final class SwarmPage {
         html.append("</table>\n");
         if (swarm.exploring() > 0) {
             html.append("<p>").append(swarm.exploring());
-            html.append(
-                    " runs had the faults and conditions of earlier ones that reached something ");
+            html.append(" runs had draws of earlier ones that reached something ");
             html.append("new: the shares are of what this swarm looked at.</p>\n");
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
@@ -124,7 +125,7 @@ class AnnotationsTest {
 
     @Test
     void when_aRunBreaksOneThingTwice_then_itCountsOnce_andItsFlagsAreTold() {
-        SwarmRun run = of("a.yaml", broken(1, RARE, RARE)).drawnBy(List.of(3L));
+        SwarmRun run = of("a.yaml", broken(1, RARE, RARE)).drawnBy(Lineage.of(List.of(3L)));
         Swarm.File file = new Swarm.File(header("a.yaml"));
         Swarm swarm = new Swarm(List.of(file), "1", 1, List.of(run), List.of());
         assertThat(Annotations.of(swarm, List.of()).get(0).message())
@@ -163,7 +164,7 @@ class AnnotationsTest {
                 Optional.of(run),
                 Reach.NONE,
                 SwarmRun.Confirmation.SAME,
-                List.of());
+                Lineage.NONE);
     }
 
     private static SeedRun crashed(long seed) {

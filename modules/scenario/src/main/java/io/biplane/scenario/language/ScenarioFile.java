@@ -2,6 +2,7 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.bind.ScenarioBinder;
 import io.biplane.scenario.language.grammar.ClusterKeys;
+import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.OldWords;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -10,6 +11,7 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Note;
@@ -48,14 +50,14 @@ public final class ScenarioFile {
 
     private final Set<Note> notes = new LinkedHashSet<>();
 
-    /**
-     * How a seed comes to its part of a file.
-     *
-     * @param seeds that draw it; empty: the run's own
-     */
-    private record Drawing(List<Long> seeds) {
+    /** How a seed comes to its part of a file. */
+    private record Drawing(Lineage lineage) {
         List<SwarmDraw.Change> of(Tree tree, long runSeed) {
-            return SwarmDraw.of(tree, seeds.isEmpty() ? List.of(runSeed) : seeds);
+            return SwarmDraw.of(tree, lineage.drawers(runSeed));
+        }
+
+        Tree change(Tree written, Tree tree, long runSeed) {
+            return Forks.spliced(SwarmDraw.change(written, of(tree, runSeed)), lineage.splices());
         }
     }
 
@@ -217,21 +219,28 @@ public final class ScenarioFile {
      * (docs/swarm.md).
      */
     public ScenarioFile swarming() {
-        return swarming(List.of());
+        return swarming(Lineage.NONE);
     }
 
-    /**
-     * The same, where other seeds draw these: the first all, each later one a part anew. All else
-     * is of the run's own seed.
-     *
-     * @param drawsOf empty: the run's own seed draws them, too
-     */
-    public ScenarioFile swarming(List<Long> drawsOf) {
-        Drawing shared = new Drawing(List.copyOf(drawsOf));
+    /** The same, where other seeds draw these, and perhaps all else until some time. */
+    public ScenarioFile swarming(Lineage drawsOf) {
+        Drawing shared = new Drawing(drawsOf);
         ScenarioFile swarming =
                 new ScenarioFile(file, text, tree, seed, variants, Optional.of(shared));
         swarming.notes.addAll(notes);
         return swarming;
+    }
+
+    /**
+     * The same, of which any seed draws all steps behind the mark of {@code from}, or all without
+     * one. Which faults and conditions a swarm gives it stays.
+     */
+    public ScenarioFile withoutSplices() {
+        ScenarioFile whole = with(written -> Overlay.without(written, ScenarioKeys.SPLICE.name()));
+        return drawing.map(Drawing::lineage)
+                .filter(lineage -> !lineage.splices().isEmpty())
+                .map(lineage -> whole.swarming(Lineage.of(lineage.drawers(seed))))
+                .orElse(whole);
     }
 
     /** The same for whoever judges {@code sometimes} over many seeds. */
@@ -260,8 +269,7 @@ public final class ScenarioFile {
 
     /** The file, or one variant of it, as a seed has it. */
     private Tree drawn(Tree written, long runSeed) {
-        return drawing.map(some -> SwarmDraw.change(written, some.of(tree, runSeed)))
-                .orElse(written);
+        return drawing.map(some -> some.change(written, tree, runSeed)).orElse(written);
     }
 
     /**

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param processes how long nodes take to start, and how clients find them
  * @param lockstep whether all machines start together and do everything in step
  * @param exploresInterleavings whether the order of actors that are ready at one instant is drawn
- * @param fork empty when the run's own seed draws everything
+ * @param fork where a search begins, by the key {@code from}
+ * @param pasts all seeds that draw before the run's own, in order of time; those of the fork too
  * @param overrides values in place of what the seed draws
  */
 public record Environment(
@@ -28,8 +29,10 @@ public record Environment(
         boolean lockstep,
         boolean exploresInterleavings,
         Optional<Fork> fork,
+        List<Fork> pasts,
         List<DrawOverride> overrides) {
     public Environment {
+        pasts = List.copyOf(pasts);
         overrides = List.copyOf(overrides);
     }
 

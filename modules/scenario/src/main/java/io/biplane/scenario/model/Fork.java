@@ -3,10 +3,10 @@ package io.biplane.scenario.model;
 import java.util.List;
 
 /**
- * Where a run leaves that of another seed, as the key {@code from} says.
+ * Where a run leaves that of another seed, as the keys {@code from} and {@code splice} say.
  *
  * @param atNanos since the run's zero; what is due then is the run's own
- * @param seed draws everything before
+ * @param seed draws what comes before, back to an earlier fork
  * @param crossedBy ids of the steps whose {@code between} reaches from before it to behind it; a
  *     seed may draw none of their firings there
  */

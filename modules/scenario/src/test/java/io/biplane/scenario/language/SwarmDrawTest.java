@@ -2,6 +2,7 @@ package io.biplane.scenario.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -133,7 +134,8 @@ final class SwarmDrawTest {
 
     /** Each is a draw of its own. */
     private static List<String> conditions(List<Long> drawsOf, long seed) throws InvalidScenario {
-        Scenario scenario = file("").swarming(drawsOf).scenarios(seed).get(0);
+        Scenario scenario =
+                file("").swarming(Lineage.of(drawsOf)).scenarios(seed).get(0);
         return List.of(
                 "" + scenario.environment().network().betweenZones(),
                 "" + scenario.environment().clocks().offsetNanosMax(),
@@ -310,7 +312,7 @@ final class SwarmDrawTest {
         for (long seed = 1; seed <= 10; seed++) {
             String from = "from: { mark: m, seed: 731, draws_of: [%d, 402] }".formatted(seed);
             String original = ScenarioFile.parse("test.yaml", text, Overrides.NONE)
-                    .swarming(List.of(seed, 402L))
+                    .swarming(Lineage.of(List.of(seed, 402L)))
                     .expanded(731);
             String search = ScenarioFile.parse("test.yaml", text + from, Overrides.NONE)
                     .swarming()
@@ -333,7 +335,7 @@ final class SwarmDrawTest {
             String own = points(file("").expanded(seed));
             withPoints += own.contains(".") ? 1 : 0;
             assertThat(points(ScenarioFile.parse("test.yaml", TEXT, Overrides.NONE)
-                            .swarming(List.of(seed))
+                            .swarming(Lineage.of(List.of(seed)))
                             .expanded(600)))
                     .isEqualTo(own);
         }

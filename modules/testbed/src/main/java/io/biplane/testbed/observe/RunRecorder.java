@@ -15,6 +15,7 @@ import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.path.Waited;
 import io.biplane.testbed.result.ChangesSeen;
+import io.biplane.testbed.result.ChangesSeen.Count;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Listens to a run's trace and keeps what reports and expectations ask about. */
 public final class RunRecorder implements TraceListener {
@@ -182,22 +184,25 @@ public final class RunRecorder implements TraceListener {
         List<String> verbs = List.copyOf(byVerb.keySet());
         List<List<FaultWindow>> faults = List.copyOf(byVerb.values());
         // By kind: one count a verb, and behind them that of the whole run. A run has thousands.
-        Map<String, long[]> counts = new TreeMap<>();
+        Map<String, Count[]> counts = new TreeMap<>();
         for (Seen seen : changes) {
             boolean isDoneByStep =
                     seen.kind().startsWith(FAULTS) && !ofFaults.contains(seen.kind());
             if (seen.atNanos() >= fromNanos && seen.atNanos() < endNanos && !isDoneByStep) {
-                long[] ofKind =
-                        counts.computeIfAbsent(seen.kind(), first -> new long[faults.size() + 1]);
-                ofKind[faults.size()]++;
+                Count[] ofKind = counts.computeIfAbsent(
+                        seen.kind(),
+                        first -> Stream.generate(Count::new)
+                                .limit(faults.size() + 1L)
+                                .toArray(Count[]::new));
+                ofKind[faults.size()].add(seen.atNanos());
                 for (int fault = 0; fault < faults.size(); fault++) {
                     if (isActive(faults.get(fault), seen.atNanos(), endNanos)) {
-                        ofKind[fault]++;
+                        ofKind[fault].add(seen.atNanos());
                     }
                 }
             }
         }
-        Map<String, Map<String, Long>> byFault = new TreeMap<>();
+        Map<String, Map<String, Count>> byFault = new TreeMap<>();
         counts.forEach((kind, ofKind) -> {
             for (int i = 0; i < ofKind.length; i++) {
                 String fault = i == faults.size() ? ChangesSeen.WHOLE_RUN : verbs.get(i);

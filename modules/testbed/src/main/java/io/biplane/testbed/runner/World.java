@@ -88,7 +88,7 @@ final class World {
     World(Plan plan, OperationListener listener, Consumer<Simulation> made) {
         this.scenario = plan.scenario();
         this.simulation = Simulation.builder()
-                .seed(scenario.environment().fork().map(Fork::seed).orElse(scenario.seed()))
+                .seed(seedOfPast(0))
                 .exploreInterleavings(scenario.environment().exploresInterleavings())
                 .stopOnBugs(true)
                 .drawnPhases(!scenario.environment().lockstep())
@@ -167,24 +167,32 @@ final class World {
     }
 
     /**
-     * Has the run's own seed draw from its fork on, if it has one.
+     * Has the next seed draw from each fork on, and the run's own from the last.
      *
      * @param zeroNanos the run's zero
-     * @param reseeding if that comes no later than the fork, its seed draws from there on too
+     * @param reseeding if that comes no later than a fork, its seed draws from there on too
      */
     void forkAfter(long zeroNanos, Optional<RunRequest.Reseeding> reseeding) {
         buggifiedBeforeFork.putAll(simulation.buggified());
         scenario.environment().fork().ifPresent(fork -> countUntil(zeroNanos + fork.atNanos()));
-        scenario.environment()
-                .fork()
-                .filter(fork -> fork.seed() != scenario.seed())
-                .ifPresent(fork -> {
-                    long seed = reseeding
-                            .filter(earlier -> earlier.atNanos() <= fork.atNanos())
-                            .map(RunRequest.Reseeding::seed)
-                            .orElse(scenario.seed());
-                    simulation.at(zeroNanos + fork.atNanos(), () -> simulation.reseed(seed));
-                });
+        List<Fork> pasts = scenario.environment().pasts();
+        for (int i = 0; i < pasts.size(); i++) {
+            Fork past = pasts.get(i);
+            long next = seedOfPast(i + 1);
+            boolean isReseeded = reseeding
+                    .filter(earlier -> earlier.atNanos() <= past.atNanos())
+                    .isPresent();
+            if (next != past.seed()) {
+                long seed = isReseeded ? reseeding.get().seed() : next;
+                simulation.at(zeroNanos + past.atNanos(), () -> simulation.reseed(seed));
+            }
+        }
+    }
+
+    /** Behind the last it is the run's own. */
+    private long seedOfPast(int index) {
+        List<Fork> pasts = scenario.environment().pasts();
+        return index < pasts.size() ? pasts.get(index).seed() : scenario.seed();
     }
 
     /** By no event of its own, which would change the trace. */

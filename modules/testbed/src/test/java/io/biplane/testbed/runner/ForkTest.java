@@ -9,21 +9,29 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.runner.shrink.Cuts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The key {@code from}: one run up to a mark, and a future for each seed. */
+/**
+ * The keys {@code from} and {@code splice}: one run up to an instant, and a future for each seed.
+ */
 class ForkTest {
     private static final long MARK_NANOS = 2_000_000_000L;
     private static final String TEXT = """
@@ -46,9 +54,14 @@ class ForkTest {
 
     /** Digests of the trace just before the mark, and at the horizon. */
     private static List<Long> digests(ScenarioFile file, long seed) throws InvalidScenario {
+        return digests(file, seed, MARK_NANOS);
+    }
+
+    private static List<Long> digests(ScenarioFile file, long seed, long forkNanos)
+            throws InvalidScenario {
         List<Long> digests = new ArrayList<>();
         ScenarioRuns.driven(file, seed, run -> {
-            for (long at : new long[] {MARK_NANOS - 1, run.scenario().horizonNanos()}) {
+            for (long at : new long[] {forkNanos - 1, run.scenario().horizonNanos()}) {
                 run.runUntil(at);
                 digests.add(run.clusters().all().get(0).simulation().trace().digest());
             }
@@ -68,6 +81,83 @@ class ForkTest {
         assertThat(digests(file(forked.expanded(2)), 2))
                 .as("the copy in a run's folder")
                 .isEqualTo(other);
+    }
+
+    /** The third is cut before its parent's last splice, the fourth behind it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", FROM})
+    void a_spliced_run_is_its_parent_until_the_splice_through_generations(String from)
+            throws Exception {
+        ScenarioFile file = file(TEXT + from);
+        Lineage parent = Lineage.of(List.of(5L, 402L));
+        long seed = 10;
+        for (long millis : new long[] {2_200, 2_700, 2_400, 3_050}) {
+            long atNanos = millis * 1_000_000;
+            Lineage child = parent.splicedAt(atNanos, seed);
+            List<Long> ofParent = digests(file.swarming(parent), seed, atNanos);
+            List<Long> ofChild = digests(file.swarming(child), ++seed, atNanos);
+
+            assertThat(ofChild.get(0)).as("%s", child).isEqualTo(ofParent.get(0));
+            assertThat(ofChild.get(1)).isNotEqualTo(ofParent.get(1));
+            parent = child;
+        }
+        assertThat(parent).hasToString("5,402,10@2.2s,11@2.4s,13@3.05s");
+        assertThat(digests(file(file.swarming(parent).expanded(seed)), seed))
+                .as("the copy in a run's folder")
+                .isEqualTo(digests(file.swarming(parent), seed));
+    }
+
+    @Test
+    @Tag("slow")
+    void so_it_is_with_all_faults_of_the_standard_scenario() throws Exception {
+        ScenarioFile file =
+                ScenarioFile.load(Path.of("../../scenarios/faults/standard.yaml"), Overrides.NONE);
+        for (long seed = 1; seed <= 6; seed++) {
+            long atNanos = seed * 4_321_000_000L;
+            ScenarioFile child = file.swarming(Lineage.NONE.splicedAt(atNanos, seed));
+
+            assertThat(digests(child, 100 + seed, atNanos).get(0))
+                    .isEqualTo(digests(file.swarming(), seed, atNanos).get(0));
+        }
+    }
+
+    @Test
+    void steps_behind_a_splice_are_drawn_by_the_next_seed() throws Exception {
+        ScenarioFile spliced = file(TEXT + "splice: [7@1600ms, 8@2900ms]");
+        Scenario run = spliced.scenarios(9).get(0);
+
+        assertThat(run.steps("away")).isEqualTo(steps(7, "away")).isNotEqualTo(steps(8, "away"));
+        assertThat(run.steps("hangs#1"))
+                .isEqualTo(steps(8, "hangs#1"))
+                .isNotEqualTo(steps(9, "hangs#1"));
+        assertThat(run.steps("still")).isEqualTo(steps(9, "still")).isNotEqualTo(steps(8, "still"));
+        assertThat(spliced.withoutSplices().scenarios(9)).isEqualTo(file(TEXT).scenarios(9));
+    }
+
+    private static List<TimelineStep> steps(long seed, String id) throws InvalidScenario {
+        return file(TEXT).scenarios(seed).get(0).steps(id);
+    }
+
+    /** A splice behind the mark says who draws at the mark, too. */
+    @Test
+    void a_search_may_begin_in_a_spliced_run() throws Exception {
+        ScenarioFile spliced = file(TEXT).swarming(LineageText.parse("3@1s,4@3s"));
+        ScenarioFile search = file(TEXT + "from: { mark: behind, seed: 7, splice: [3@1s, 4@3s] }");
+
+        assertThat(digests(search.swarming(), 20).get(0))
+                .isEqualTo(digests(spliced, 7).get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            splice: [3@2s, 4@1s]                            | 4@1s ends no later than 3@2s
+            from: behind\\nsplice: 4@1s                     | 4@1s ends no later than 1@2s
+            from: { mark: behind, splice: [3@1s, 4@1s] }    | 4@1s ends no later than 3@1s
+            splice: 4                                       | does not say until when
+            splice: 9223372036854775808@1s                  | is no seed
+            """)
+    void splices_that_cannot_be_are_refused(String key, String told) {
+        assertThatThrownBy(() -> file(TEXT + key.translateEscapes())).hasMessageContaining(told);
     }
 
     @Test

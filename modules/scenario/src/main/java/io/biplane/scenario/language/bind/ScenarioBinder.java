@@ -138,7 +138,7 @@ public final class ScenarioBinder {
         omission.check(expectations, identity.variant(), context);
         Omission.checkVerbs(fields, written, context);
         Expectations judged = omission.expectations(expectations).under(budget);
-        Environment environment = environment(fields, clusters, horizonNanos, fork(tree));
+        Environment environment = environment(fields, clusters, horizonNanos, tree);
         BudgetBinder.noteShortWindows(
                 omission.timeline(), budget, environment.processes().start().maxNanos(), context);
         return noted(new Scenario(
@@ -216,7 +216,7 @@ public final class ScenarioBinder {
     }
 
     private Environment environment(
-            Fields fields, List<ClusterSpec> clusters, long horizonNanos, Optional<Fork> fork) {
+            Fields fields, List<ClusterSpec> clusters, long horizonNanos, Tree tree) {
         Fields clockFields = section(fields, ScenarioKeys.CLOCKS, EnvironmentKeys.CLOCKS);
         TimingBinder timings = new TimingBinder(
                 context,
@@ -234,7 +234,8 @@ public final class ScenarioBinder {
                         fields.value(ScenarioKeys.BUGGIFY)),
                 fields.value(ScenarioKeys.LOCKSTEP),
                 fields.value(ScenarioKeys.EXPLORE_INTERLEAVINGS),
-                fork,
+                fork(tree),
+                Forks.all(tree, new ReadContext(0)),
                 overrides(fields));
     }
 

@@ -34,22 +34,32 @@ public final class Drawing {
 
     private final ReadContext context;
 
-    /** Draws the steps behind the fork. */
-    private final long ownSeed;
+    /** In order of time. */
+    private final List<Turn> turns = new ArrayList<>();
 
-    private final Fork fork;
+    /** The mark of {@code from}. */
+    private final Optional<Fork> mark;
 
-    private Drawing(ReadContext context, Fork fork) {
+    /** At a fork the next seed takes over. */
+    private record Turn(Fork fork, long nextSeed) {}
+
+    private Drawing(ReadContext context, List<Fork> forks, Optional<Fork> mark) {
         this.context = context;
-        this.ownSeed = context.seed();
-        this.fork = fork;
+        this.mark = mark;
+        for (int i = 0; i < forks.size(); i++) {
+            long next = i + 1 < forks.size() ? forks.get(i + 1).seed() : context.seed();
+            if (next != forks.get(i).seed()) {
+                turns.add(new Turn(forks.get(i), next));
+            }
+        }
     }
 
     /** The tree without anything random in it. */
     public static Tree draw(Tree tree, ReadContext context) {
-        Fork fork = Forks.of(tree, context).orElse(new Fork(Long.MAX_VALUE, context.seed()));
-        Drawing drawing = new Drawing(context, fork);
-        return context.drawnBy(fork.seed(), () -> drawing.draw(tree));
+        List<Fork> forks = Forks.all(tree, context);
+        Drawing drawing = new Drawing(context, forks, Forks.of(tree));
+        long first = forks.isEmpty() ? context.seed() : forks.get(0).seed();
+        return context.drawnBy(first, () -> drawing.draw(tree));
     }
 
     private Tree draw(Tree tree) {
@@ -86,17 +96,19 @@ public final class Drawing {
     private Tree drawStep(Tree step, String id, List<Tree> timeline) {
         Supplier<Tree> drawing = () -> StepKeys.STEP.draw(step, TIMELINE + "." + id, context);
         int failuresBefore = context.failures();
-        Tree shared = drawing.get();
+        Tree drawn = drawing.get();
         // Not by a wait as it is drawn, which may reach the mark in some variants alone.
         boolean waits = Forks.awaited(step).isPresent();
-        if (ownSeed == fork.seed()
-                || context.failures() > failuresBefore
-                || !Forks.isBehind(waits ? step : shared, timeline, fork)) {
-            return shared;
+        for (Turn turn : turns) {
+            if (context.failures() > failuresBefore
+                    || !Forks.isBehind(waits ? step : drawn, timeline, turn.fork())) {
+                break;
+            }
+            // Its time may be drawn too, and must not fall into the past that all seeds share.
+            Tree own = context.drawnBy(turn.nextSeed(), drawing);
+            drawn = waits || Forks.isBehind(own, timeline, turn.fork()) ? own : drawn;
         }
-        // Its time may be drawn too, and must not fall into the past that all seeds share.
-        Tree own = context.drawnBy(ownSeed, drawing);
-        return waits || Forks.isBehind(own, timeline, fork) ? own : shared;
+        return drawn;
     }
 
     private List<Tree> firings(Tree.Mapping step) {
@@ -132,27 +144,29 @@ public final class Drawing {
             firings.add(drawStep(at(step, firingId, atNanos), firingId, List.of()));
             atNanos = next(step, firingId, atNanos, between.get().get(1));
         }
-        if (between.get().get(0) < fork.atNanos() && between.get().get(1) > fork.atNanos()) {
-            context.crossFork(id);
-        }
+        mark.map(Fork::atNanos)
+                .filter(at -> between.get().get(0) < at && between.get().get(1) > at)
+                .ifPresent(at -> context.crossFork(id));
         return firings;
     }
 
     /**
-     * When the firing behind one comes. The first behind the fork is each seed's own, too; but not
+     * When the firing behind one comes. The first behind a fork is each seed's own, too; but not
      * whether there is one, since a step before the fork may wait for the last.
      */
     private long next(Tree.Mapping step, String firingId, long atNanos, long untilNanos) {
         Supplier<Long> drawing = () -> atNanos + Math.max(1, interval(step, firingId));
-        if (atNanos >= fork.atNanos()) {
-            return context.drawnBy(ownSeed, drawing);
+        long next = drawing.get();
+        for (Turn turn : turns) {
+            long forkNanos = turn.fork().atNanos();
+            if (atNanos >= forkNanos) {
+                next = context.drawnBy(turn.nextSeed(), drawing);
+            } else if (next >= forkNanos && next <= untilNanos) {
+                long own = context.drawnBy(turn.nextSeed(), drawing);
+                next = own < forkNanos || own > untilNanos ? next : own;
+            }
         }
-        long shared = drawing.get();
-        if (shared < fork.atNanos() || shared > untilNanos) {
-            return shared;
-        }
-        long own = context.drawnBy(ownSeed, drawing);
-        return own < fork.atNanos() || own > untilNanos ? shared : own;
+        return next;
     }
 
     private Optional<List<Long>> between(Tree.Mapping step) {

@@ -3,18 +3,22 @@ package io.biplane.scenario.language.grammar;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
 import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.source.Problem;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the key {@code from} and the mark that it names. That comes before anything is drawn, since
- * it says which seed draws what.
+ * Reads the keys {@code from}, with the mark that it names, and {@code splice}. That comes before
+ * anything is drawn, since they say which seed draws what.
  */
 public final class Forks {
     private Forks() {}
@@ -69,11 +73,57 @@ public final class Forks {
 
     /** The seeds that have drawn the faults and conditions of the run that leads to the mark. */
     public static List<Long> drawsOf(Tree file, Fork fork) {
-        return file.at(ScenarioKeys.FROM.name())
-                .flatMap(from -> from.at(ScenarioKeys.FROM_DRAWS_OF.name()))
-                .flatMap(
-                        seeds -> ScenarioKeys.FROM_DRAWS_OF.shape().read(seeds, new ReadContext(0)))
-                .orElse(List.of(fork.seed()));
+        return lineageOfMark(file).drawers(fork.seed());
+    }
+
+    private static Lineage lineageOfMark(Tree file) {
+        return from(file)
+                .filter(from -> !from.isBroken())
+                .map(from -> new Lineage(
+                        from.optional(ScenarioKeys.FROM_DRAWS_OF).orElse(List.of()),
+                        from.optional(ScenarioKeys.FROM_SPLICE).orElse(List.of())))
+                .orElse(Lineage.NONE);
+    }
+
+    /**
+     * All seeds that draw before the run's own, in order of time: those that lead to the mark, then
+     * those of {@code splice}. Reports what is wrong with the mark, or with their order.
+     */
+    public static List<Fork> all(Tree file, ReadContext context) {
+        Lineage ofMark = lineageOfMark(file);
+        List<Fork> all = new ArrayList<>(of(file, context)
+                .map(mark -> ofMark.splicedAt(mark.atNanos(), mark.seed()).splices())
+                .orElse(List.of()));
+        Optional<Tree> spliced = file.at(ScenarioKeys.SPLICE.name());
+        spliced.flatMap(items -> ScenarioKeys.SPLICE.shape().read(items, new ReadContext(0)))
+                .ifPresent(all::addAll);
+        Optional<String> disorder =
+                LineageText.disorder(ofMark.splices()).or(() -> LineageText.disorder(all));
+        if (disorder.isPresent()) {
+            context.report(
+                    spliced.or(() -> file.at(ScenarioKeys.FROM.name()))
+                            .orElseThrow()
+                            .position(),
+                    Problem.Kind.MEANING,
+                    disorder.get(),
+                    "write splices in order of time, and behind the mark of 'from'");
+            return List.of();
+        }
+        return all;
+    }
+
+    /** The file with more splices behind its own. */
+    public static Tree spliced(Tree file, List<Fork> more) {
+        if (more.isEmpty()) {
+            return file;
+        }
+        List<Tree> items = new ArrayList<>(file.at(ScenarioKeys.SPLICE.name())
+                .map(own -> own instanceof Tree.Sequence list ? list.items() : List.of(own))
+                .orElse(List.of()));
+        more.forEach(one -> items.add(new Tree.Scalar(Lineage.text(one), true, file.position())));
+        return Overlay.set(
+                        file, ScenarioKeys.SPLICE.name(), new Tree.Sequence(items, file.position()))
+                .orElseThrow();
     }
 
     /** Whether a step is the mark that a file's {@code from} names. */

@@ -11,9 +11,11 @@ import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.OverrideText;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.model.Fork;
 
 import java.util.List;
 import java.util.Set;
@@ -113,12 +115,27 @@ public final class ScenarioKeys {
             "draws_of",
             ListShape.oneOrMore(Quantities.SEED),
             "In a swarm: the --draws-of of that run, if it has any.");
+    public static final SchemaKey<List<Fork>> FROM_SPLICE = optional(
+            "splice",
+            ListShape.oneOrMore(LineageText.SPLICE),
+            "The splices of that run, if it has any.");
     public static final SchemaKey<Fields> FROM = optional(
             "from",
             SectionShape.withShorthand(
-                    "from", "Where a search begins.", FROM_MARK, FROM_SEED, FROM_DRAWS_OF),
+                    "from",
+                    "Where a search begins.",
+                    FROM_MARK,
+                    FROM_SEED,
+                    FROM_DRAWS_OF,
+                    FROM_SPLICE),
             "Up to a mark the run is that of another seed; the run's own seed draws what comes "
                     + "then. So many seeds try many futures of one state.");
+    public static final SchemaKey<List<Fork>> SPLICE = optional(
+            "splice",
+            ListShape.oneOrMore(LineageText.SPLICE),
+            "Other seeds that make all decisions of the run, each until its time: with "
+                    + "[17@12s, 402@20s] the run is that of seed 17 until 12s, then 402 draws, and "
+                    + "from 20s on the run's own seed. So a swarm goes on from what a run has reached.");
     public static final SchemaKey<Fields> BUDGET =
             optional("budget", BudgetKeys.BUDGET, "What faults may do to the cluster, and when.");
     public static final SchemaKey<Boolean> STRICT = defaulted(
@@ -170,6 +187,7 @@ public final class ScenarioKeys {
             EXPLORE_INTERLEAVINGS,
             DECISIONS,
             FROM,
+            SPLICE,
             BUDGET,
             STRICT,
             COMPARE,

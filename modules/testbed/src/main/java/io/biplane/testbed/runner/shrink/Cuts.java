@@ -398,6 +398,7 @@ public final class Cuts {
                 ScenarioKeys.BALANCER,
                 ScenarioKeys.EXPLORE_INTERLEAVINGS,
                 ScenarioKeys.FROM,
+                ScenarioKeys.SPLICE,
                 ScenarioKeys.STRICT)) {
             file.at(key.name()).ifPresent(there -> paths.add(List.of(key.name())));
         }

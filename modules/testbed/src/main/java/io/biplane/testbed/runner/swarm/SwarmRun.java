@@ -1,5 +1,6 @@
 package io.biplane.testbed.runner.swarm;
 
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.Outcome;
@@ -24,8 +25,7 @@ import java.util.stream.Stream;
  * @param run its result; empty when it ran out of its budget
  * @param reach how far it got
  * @param confirmation whether another process saw the same
- * @param drawsOf seeds that drew its faults and conditions, the first all, each later one a part
- *     anew; empty: its own
+ * @param drawsOf what it has of other seeds
  */
 public record SwarmRun(
         String file,
@@ -34,11 +34,7 @@ public record SwarmRun(
         Optional<SeedRun> run,
         Reach reach,
         Confirmation confirmation,
-        List<Long> drawsOf) {
-    public SwarmRun {
-        drawsOf = List.copyOf(drawsOf);
-    }
-
+        Lineage drawsOf) {
     /** What a run is worth; the worst last. */
     public enum Verdict {
         /** Faults took effect, operations were acknowledged, everything held. */
@@ -87,7 +83,7 @@ public record SwarmRun(
                 Optional.of(run),
                 reach,
                 Confirmation.MISSING,
-                List.of());
+                Lineage.NONE);
     }
 
     /** Of a run that an invariant, or a mistake in the code, ended. */
@@ -100,7 +96,7 @@ public record SwarmRun(
                 Optional.of(SeedRun.of(seed, crash)),
                 crash.result(header).map(Reach::of).orElse(Reach.NONE),
                 Confirmation.MISSING,
-                List.of());
+                Lineage.NONE);
     }
 
     /** Of a run that was given up. */
@@ -112,7 +108,7 @@ public record SwarmRun(
                 Optional.empty(),
                 Reach.NONE,
                 Confirmation.NOT_NEEDED,
-                List.of());
+                Lineage.NONE);
     }
 
     /** The same with what another process saw. */
@@ -120,18 +116,14 @@ public record SwarmRun(
         return new SwarmRun(file, seed, verdict, run, reach, other, drawsOf);
     }
 
-    /** The same of a run whose faults and conditions other seeds have drawn. */
-    public SwarmRun drawnBy(List<Long> seeds) {
-        return new SwarmRun(file, seed, verdict, run, reach, confirmation, seeds);
+    /** The same of a run for which other seeds have drawn. */
+    public SwarmRun drawnBy(Lineage others) {
+        return new SwarmRun(file, seed, verdict, run, reach, confirmation, others);
     }
 
     /** Flags that this run has beside those of the whole swarm. */
     public List<String> flags() {
-        return drawsOf.isEmpty()
-                ? List.of()
-                : List.of(
-                        "--draws-of",
-                        drawsOf.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        return drawsOf.isEmpty() ? List.of() : List.of("--draws-of", drawsOf.toString());
     }
 
     /** Whether it came to its end; of others nobody knows how far they got. */

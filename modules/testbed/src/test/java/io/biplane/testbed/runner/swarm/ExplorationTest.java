@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.api.RunHeader;
@@ -20,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 
 /** That a swarm gets further with the draws of runs that reached something new. */
 @Tag("slow")
@@ -44,13 +48,20 @@ class ExplorationTest {
                 Overrides.NONE);
     }
 
-    private static SwarmRun run(ScenarioFile file, long seed, List<Long> drawsOf)
+    private static SwarmRun run(ScenarioFile file, long seed, Lineage drawsOf)
             throws InvalidScenario {
         Scenario scenario = file.swarming(drawsOf).scenarios(seed).get(0);
-        Map<String, Long> kinds = new TreeMap<>();
+        return reaching(
+                file, seed, drawsOf, depth -> !scenario.steps("s" + depth).isEmpty());
+    }
+
+    /** A run that gets one deeper each second, as long as it may. */
+    private static SwarmRun reaching(
+            ScenarioFile file, long seed, Lineage drawsOf, IntPredicate mayGoOn) {
+        Map<String, ChangesSeen.Count> kinds = new TreeMap<>();
         int depth = 0;
-        while (!scenario.steps("s" + depth).isEmpty()) {
-            kinds.put("depth." + depth, 1L);
+        while (mayGoOn.test(depth)) {
+            kinds.put("depth." + depth, new ChangesSeen.Count().add((depth + 1) * 1_000_000_000L));
             depth++;
         }
         Reach reach = new Reach(
@@ -83,7 +94,7 @@ class ExplorationTest {
         Exploration explored = new Exploration();
         List<SwarmRun> generation = new ArrayList<>();
         for (long seed = 1; seed <= RUNS; seed++) {
-            plain.learn(run(file, seed, List.of()));
+            plain.learn(run(file, seed, Lineage.NONE));
             generation.add(run(file, seed, explored.drawsOf(seed)));
             if (generation.size() == GENERATION) {
                 generation.forEach(explored::learn);
@@ -93,6 +104,66 @@ class ExplorationTest {
 
         assertThat(plain.reachedCount()).as("each needs twice the runs").isLessThan(14);
         assertThat(explored.reachedCount()).isGreaterThan(plain.reachedCount() + 3);
+    }
+
+    /** The same where each firing of one fault has to be the longest of four. */
+    private static SwarmRun lucky(ScenarioFile file, long seed, Lineage drawsOf)
+            throws InvalidScenario {
+        List<TimelineStep> firings =
+                file.swarming(drawsOf).scenarios(seed).get(0).steps("still");
+        return reaching(
+                file,
+                seed,
+                drawsOf,
+                depth -> depth < firings.size()
+                        && firings.get(depth).forNanos().orElseThrow() == 400_000_000L);
+    }
+
+    /** Seen to fail without splices, and with splices that draw the past anew. */
+    @Test
+    void what_needs_luck_again_and_again_is_reached_by_splices() throws Exception {
+        ScenarioFile file = ScenarioFile.parse("luck.yaml", """
+                scenario: luck
+                clusters: { e: { nodes: 3 } }
+                timeline:
+                  - { every: 1s, between: [1s, 20s], id: still, pause: n1, for: { one_of: [100ms, 200ms, 300ms, 400ms] } }
+                """, Overrides.NONE);
+        Exploration plain = new Exploration();
+        Exploration explored = new Exploration();
+        List<SwarmRun> generation = new ArrayList<>();
+        for (long seed = 1; seed <= RUNS; seed++) {
+            plain.learn(lucky(file, seed, Lineage.NONE));
+            generation.add(lucky(file, seed, explored.drawsOf(seed)));
+            if (generation.size() == GENERATION) {
+                generation.forEach(explored::learn);
+                generation.clear();
+            }
+        }
+
+        assertThat(plain.reachedCount()).as("each needs four times the runs").isLessThan(8);
+        assertThat(explored.reachedCount()).isGreaterThan(plain.reachedCount() + 4);
+    }
+
+    @Test
+    void no_run_is_spliced_from_a_broken_one() throws Exception {
+        SwarmRun held = reaching(file(), 1, Lineage.NONE, depth -> depth < 1);
+        SwarmRun deeper = reaching(file(), 2, Lineage.NONE, depth -> depth < 2);
+        Exploration exploration = new Exploration();
+        exploration.learn(new SwarmRun(
+                deeper.file(),
+                2,
+                SwarmRun.Verdict.BROKEN,
+                deeper.run(),
+                deeper.reach(),
+                deeper.confirmation(),
+                Lineage.NONE));
+        exploration.learn(held);
+
+        assertThat(LongStream.range(3, 100)
+                        .mapToObj(exploration::drawsOf)
+                        .filter(one -> !one.splices().isEmpty())
+                        .map(Lineage::toString))
+                .containsOnly("1@1.001s");
     }
 
     /** Nine kinds of faults at once; a run takes some fifth of a second. */
@@ -113,7 +184,7 @@ class ExplorationTest {
               - { every: 2s..6s, between: [1s, 9s], id: busy, slow_cpu: { node: any_node, factor: 2..10 }, for: 1s..6s }
             """;
 
-    private static SwarmRun simulated(ScenarioFile file, long seed, List<Long> drawsOf)
+    private static SwarmRun simulated(ScenarioFile file, long seed, Lineage drawsOf)
             throws InvalidScenario {
         RunHeader header = new RunHeader(
                 file.swarming(drawsOf).scenarios(seed), file.file(), "test", List.of());
@@ -134,8 +205,8 @@ class ExplorationTest {
         List<SwarmRun> generation = new ArrayList<>();
         List<SwarmRun> before = List.of();
         for (long seed = 1; seed <= 9 * GENERATION; seed++) {
-            SwarmRun own = simulated(file, seed, List.of());
-            List<Long> drawsOf = learning.drawsOf(seed);
+            SwarmRun own = simulated(file, seed, Lineage.NONE);
+            Lineage drawsOf = learning.drawsOf(seed);
             SwarmRun run = drawsOf.isEmpty() ? own : simulated(file, seed, drawsOf);
             plain.learn(own);
             explored.learn(run);

@@ -3,6 +3,7 @@ package io.biplane.testbed.runner.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
@@ -49,7 +50,7 @@ class PhaseOutagesTest {
                 Optional.empty(),
                 reach,
                 SwarmRun.Confirmation.NOT_NEEDED,
-                List.of());
+                Lineage.NONE);
     }
 
     /** A fault that is over at once has no phase of its own. */

@@ -2,6 +2,7 @@ package io.biplane.testbed.runner.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.runner.sweep.FailureClass;
 import io.biplane.testbed.runner.sweep.SeedRun;
@@ -37,7 +38,7 @@ class SharedTraitsTest {
                 Optional.empty(),
                 reach,
                 SwarmRun.Confirmation.NOT_NEEDED,
-                List.of());
+                Lineage.NONE);
     }
 
     @Test
@@ -65,7 +66,7 @@ class SharedTraitsTest {
                 Optional.of(run),
                 Reach.NONE,
                 SwarmRun.Confirmation.SAME,
-                List.of());
+                Lineage.NONE);
     }
 
     @Test
