@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 final class Chronology implements RunObserver, Decided.Reader {
     /** Of the state changes, the last so many where there is no cone. Our choice: a screen. */
     private static final int CHANGES_MAX = 12;
-    /** Likewise of operations, where a checker of the user's names none. */
+    /** Likewise of operations that no checker names. */
     private static final int OPERATIONS_MAX = 12;
 
     /** Why clients waited, in so many lines. */
@@ -85,7 +85,7 @@ final class Chronology implements RunObserver, Decided.Reader {
                         .toList();
         List<String> lines = withSteps(new Violations(log)
                 .of(scenario, variant)
-                .map(cone -> Sentences.of(read(cone).picture()))
+                .map(cone -> told(cone, variant))
                 // Where clients waited, the reasons say more than the changes.
                 .orElseGet(() -> Stream.concat(
                                 reasons.isEmpty() ? lastChanges(variant).stream() : Stream.empty(),
@@ -100,6 +100,18 @@ final class Chronology implements RunObserver, Decided.Reader {
                 .forEach(threshold ->
                         lines.add(threshold.threshold().text() + ": " + threshold.measured()));
         return lines;
+    }
+
+    /** Each operation that shrinking has left is needed, so a few are all told. */
+    private List<Sentence> told(Cone cone, VariantResult variant) {
+        String verdicts = variant.findings().checks().stream()
+                .filter(check -> check.outcome() == Outcome.BROKEN)
+                .map(check -> check.name() + ": " + check.detail())
+                .collect(Collectors.joining("\n"));
+        List<Sentence> all = new ArrayList<>(Sentences.of(read(cone).picture()));
+        all.addAll(new OperationWords(variant.details().history(), verdicts)
+                .of(cone.operations(OPERATIONS_MAX)));
+        return all;
     }
 
     private static String when(CheckResult check) {
@@ -126,7 +138,7 @@ final class Chronology implements RunObserver, Decided.Reader {
                         .thenComparingLong(HistoryEvent::atNanos)
                         .reversed())
                 .limit(OPERATIONS_MAX)
-                .map(Sentences::operation)
+                .map(OperationWords::of)
                 .toList();
     }
 

@@ -14,9 +14,13 @@ public final class NotableChange {
 
     private NotableChange() {}
 
+    static boolean isTold(String kind) {
+        return LEFT_OUT.stream().noneMatch(kind::startsWith);
+    }
+
     /** Its kind and fields, as {@code lease.expired range=r7}; empty for one that is left out. */
     public static Optional<String> text(StateChange change) {
-        if (LEFT_OUT.stream().anyMatch(change.kind()::startsWith)) {
+        if (!isTold(change.kind())) {
             return Optional.empty();
         }
         return Optional.of(change.kind()

@@ -1,6 +1,5 @@
 package io.biplane.cli.shrink;
 
-import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.runner.cone.SpaceTime;
 import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
 import io.biplane.testbed.runner.cone.SpaceTime.Mark;
@@ -17,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Puts a causal cone into words: its changes of state, its operations, and of its messages those
- * that elect a leader or bring a snapshot. What has no words here is told as the trace has it.
+ * Puts a causal cone into words: its changes of state, and of its messages those that elect a
+ * leader or bring a snapshot. What has no words here is told as the trace has it.
  */
 final class Sentences {
     /** Labels of steps. */
@@ -57,7 +56,103 @@ final class Sentences {
             Wording.of(
                     "\\S+ client.reconnected client=(\\S+) from=\\S+ to=(\\S+)",
                     "$1 connects to $2 anew"),
-            Wording.of("(\\S+) clock.unreliable reason=(.*)", "$1 finds its clock unreliable: $2"));
+            Wording.of("(\\S+) clock.unreliable reason=(.*)", "$1 finds its clock unreliable: $2"),
+            Wording.of(
+                    "(\\S+) breaker.tripped range=(\\S+) node=(\\S+)",
+                    "$1 stops waiting for the replica of $2 on $3"),
+            Wording.of(
+                    "(\\S+) clock.ended_process node=\\S+ reason=(.*)",
+                    "$1 ends itself over its clock: $2"),
+            Wording.of(
+                    "(\\S+) clock.jumped_back by=(\\S+)",
+                    "$1 finds that its clock has jumped back by $2"),
+            Wording.of(
+                    "(\\S+) clock.refused door=\\S+ from=(\\S+) ahead=(\\S+) .*",
+                    "$1 refuses a timestamp of $2 that is $3 ahead"),
+            Wording.of(
+                    "(\\S+) clock.waiting until_bound=\\S+ left=(\\S+)",
+                    "$1 waits $2 for its clock before it starts"),
+            Wording.of(
+                    "(\\S+) cluster.refused reason=(.*)",
+                    "$1 ends, as most nodes do not listen to it: $2"),
+            Wording.of(
+                    "(\\S+) connection.refused by=(\\S+) reason=(.*)",
+                    "$2 does not listen to $1: $3"),
+            Wording.of(
+                    "(\\S+) descriptor_lease.awaited tenant=(\\S+) holder=(\\S+)",
+                    "a schema change of $2 on $1 waits for $3"),
+            Wording.of(
+                    "(\\S+) descriptor_lease.ended tenant=(\\S+) holder=(\\S+) .*",
+                    "a schema change of $2 on $1 waits for $3 no more"),
+            Wording.of(
+                    "(\\S+) disk.ended_process node=\\S+ reason=(.*)",
+                    "$1 ends itself over its disk: $2"),
+            Wording.of("\\S+ drain.done node=(\\S+)", "$1 is drained"),
+            Wording.of(
+                    "\\S+ drain.phase node=(\\S+) tenant= phase=(\\S+)",
+                    "the drain of $1 comes to its phase '$2'"),
+            Wording.of(
+                    "\\S+ drain.phase node=(\\S+) tenant=(\\S+) phase=(\\S+)",
+                    "the drain of $2 on $1 comes to its phase '$3'"),
+            Wording.of(
+                    "\\S+ drain.remaining node=(\\S+) count=(\\d+)",
+                    "the drain of $1 has $2 left to move"),
+            Wording.of(
+                    "(\\S+) flow.cut tenant=(\\S+) gateway=(\\S+)",
+                    "$1 cuts off its part of a query of $2 from $3"),
+            Wording.of(
+                    "(\\S+) flow.refused tenant=(\\S+) gateway=(\\S+)",
+                    "$1 refuses its part of a query of $2 from $3"),
+            Wording.of(
+                    "(\\S+) flow.rerun tenant=(\\S+) code=(\\S+)",
+                    "$1 runs a query of $2 again by itself, after $3"),
+            Wording.of(
+                    "\\S+ lb.backend tenant=(\\S+) node=(\\S+) up=true",
+                    "the load balancer sends clients of $1 to $2"),
+            Wording.of(
+                    "\\S+ lb.backend tenant=(\\S+) node=(\\S+) up=false",
+                    "the load balancer sends no clients of $1 to $2"),
+            Wording.of("(\\S+) liveness.heartbeat_failed", "a liveness heartbeat of $1 fails"),
+            Wording.of(
+                    "(\\S+) liveness.support_kept peer=(\\S+) left=(\\S+)",
+                    "$1 keeps supporting $2 for $3"),
+            Wording.of("(\\S+) node.booted version=(\\S+)", "$1 has booted with version $2"),
+            Wording.of("(\\S+) node.disk_refused reason=(.*)", "$1 refuses its disk: $2"),
+            Wording.of("(\\S+) node.joined node=(\\S+) .*", "$1 joins the cluster as node $2"),
+            Wording.of("(\\S+) node.moved node=(\\S+) from=(\\S+)", "$2 has moved from $3 to $1"),
+            Wording.of("(\\S+) node.state node=(\\S+) state=(\\S+)", "$1 takes $2 for $3"),
+            Wording.of(
+                    "(\\S+) range.garbage_collected range=(\\S+) .*",
+                    "$1 collects old versions of $2"),
+            Wording.of(
+                    "(\\S+) range.snapshot_delivered range=(\\S+) to=(\\S+)",
+                    "the snapshot of $2 from $1 has reached $3"),
+            Wording.of(
+                    "(\\S+) range.snapshot_failed range=(\\S+) to=(\\S+) reason=(.*)",
+                    "the snapshot of $2 from $1 to $3 fails: $4"),
+            Wording.of(
+                    "(\\S+) range.transfer_refused range=(\\S+) to=(\\S+) reason=(.*)",
+                    "$1 does not hand its lease of $2 to $3: $4"),
+            Wording.of(
+                    "(\\S+) statistics.flushed tenant=(\\S+) .*", "$1 writes the statistics of $2"),
+            Wording.of(
+                    "\\S+ tenant.crashed tenant=\\S+ name=(\\S+) node=(\\S+)",
+                    "the SQL server of $1 on $2 crashes"),
+            Wording.of(
+                    "\\S+ tenant.started tenant=\\S+ name=(\\S+) node=(\\S+)",
+                    "the SQL server of $1 on $2 has started"),
+            Wording.of(
+                    "\\S+ tenant.stopped tenant=\\S+ name=(\\S+) node=(\\S+)",
+                    "the SQL server of $1 on $2 has stopped"),
+            Wording.of(
+                    "(\\S+) version.finalized scope=(\\S+) version=(\\S+)",
+                    "$1 finalizes version $3 of $2"),
+            Wording.of(
+                    "(\\S+) version.refused scope=(\\S+) reason=(.*)",
+                    "$1 refuses the version of $2: $3"),
+            Wording.of(
+                    "\\S+ wall.refused tenant=(\\S+) against=(\\S+) batches=(\\d+)",
+                    "$3 batches of $1 for the keys of $2 are refused"));
 
     /** Messages of Raft, each behind its range's name; {@code %s} stands for who gets it. */
     private static final List<Wording> MESSAGES = List.of(
@@ -68,9 +163,6 @@ final class Sentences {
                     "votes for %s in term $2 of $1"),
             Wording.of("(\\S+) TimeoutNow.*", "tells %s to stand for election in $1"),
             Wording.of("(\\S+) InstallSnapshot.*", "offers %s a snapshot of $1"));
-
-    /** Characters of an operation's value that are told. Our choice: the rest of a line. */
-    private static final int VALUE_LENGTH_MAX = 60;
 
     /** An item of an envelope: the id of its range, and its message of Raft. */
     private static final Pattern ITEM =
@@ -99,7 +191,7 @@ final class Sentences {
 
     private Sentences() {}
 
-    /** All of a cone but its steps and its violation, in no order. */
+    /** All of a cone but its steps, its operations and its violation, in no order. */
     static List<Sentence> of(SpaceTime cone) {
         Map<Said, List<SpaceTime.Way>> messages = new LinkedHashMap<>();
         for (Arrow arrow : cone.arrows()) {
@@ -113,8 +205,6 @@ final class Sentences {
         for (Mark mark : cone.marks()) {
             if (mark.kind() == SpaceTime.Kind.CHANGE) {
                 all.add(new Sentence(mark.atNanos(), change(mark.lane(), mark.text())));
-            } else if (mark.kind() == SpaceTime.Kind.OPERATION) {
-                all.add(new Sentence(mark.atNanos(), mark.lane() + "'s " + mark.label()));
             }
         }
         return all;
@@ -141,22 +231,6 @@ final class Sentences {
                 said.atNanos(),
                 said.from() + " " + said.words().replace("%s", to)
                         + (lost.isEmpty() ? "" : "; that does not reach " + lost));
-    }
-
-    /** How an operation ended, by the event of its completion. */
-    static Sentence operation(HistoryEvent ended) {
-        String value = String.valueOf(ended.value());
-        String shown = value.length() > VALUE_LENGTH_MAX
-                ? value.substring(0, VALUE_LENGTH_MAX) + "..."
-                : value;
-        String how = switch (ended.type()) {
-            case INVOKE, OK -> "is done";
-            case FAIL -> "fails: " + ended.error();
-            case INFO -> "ends with an unknown outcome: " + ended.error();
-        };
-        return new Sentence(
-                ended.atNanos(),
-                "process " + ended.process() + ": " + ended.f() + " " + shown + " " + how);
     }
 
     /** What a step did, by its label. */

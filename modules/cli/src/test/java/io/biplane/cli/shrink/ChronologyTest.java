@@ -13,6 +13,11 @@ import org.junit.jupiter.api.Test;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What is told of a small failing run is what led to its failure. */
 class ChronologyTest {
@@ -63,6 +68,64 @@ class ChronologyTest {
                         " is given up, never sent",
                         " to the run's end at 2.500 s")
                 .doesNotContain("unknown", "clients-kv is started");
+    }
+
+    /** Nothing reads all accounts before the end. */
+    @Test
+    void what_only_a_final_read_shows_is_told_with_the_operations_before_it() throws Exception {
+        String told = told(REAL, """
+                scenario: theft
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { bank: { workload: bank, clients: 1, rate: 10/s, accounts: 2, only: 1/2-3 } }
+                timeline: [{ at: 1s, sql: { virtual_cluster: main, statement: "UPDATE bank SET balance = 5" } }]
+                horizon: 2s
+                expect: { always: [bank_total(bank)] }
+                """);
+
+        assertThat(told)
+                .containsPattern(
+                        "0.100s  bank-1's transfer is due: \\d from account [01] to account [01]\n")
+                .containsSubsequence("0.200s  bank-1's transfer is due", "bank_total(bank): ");
+    }
+
+    @Test
+    void transactions_have_the_numbers_that_the_verdict_gives_them() throws Exception {
+        String told = told(REAL, """
+                scenario: a list is lost
+                clusters: { east: { nodes: 1, storage: heap } }
+                load:
+                  kv: { workload: kv, clients: 1, rate: 20/s }
+                  lists: { workload: append, clients: 1, rate: 10/s, lists: 1, only: 1/2-5 }
+                timeline: [{ at: 1s, sql: { virtual_cluster: main, statement: "DELETE FROM lists" } }]
+                horizon: 2s
+                expect: { always: [linearizable(lists)] }
+                """);
+
+        assertThat(told)
+                .containsSubsequence(
+                        "lists-1's txn T0 is due: reads list 1, appends 1/2b to list 1\n",
+                        "lists-1's txn T0 is answered: reads [] from list 1, appends 1/2b to list 1\n",
+                        "lists-1's txn is due: ",
+                        "the final read T8 of lists begins",
+                        "T8 < T0, because T8 read 1 without 1/2b");
+    }
+
+    /** The page is made from the kinds that there are. */
+    @Test
+    void each_change_of_state_that_is_told_has_words() throws Exception {
+        Pattern row = Pattern.compile("\\| `([a-z_.]+)` \\|([^|]*)\\|.*");
+        List<String> changes = Files.readAllLines(Path.of("../../docs/state-changes.md")).stream()
+                .map(row::matcher)
+                .filter(Matcher::matches)
+                .map(kind -> kind.group(1)
+                        + kind.group(2).replaceAll(",? `(\\w+)`", " $1=1").stripTrailing())
+                .map(text -> text.replace("up=1", "up=true"))
+                .filter(text -> NotableChange.isTold(text) || text.startsWith("session.moved"))
+                .toList();
+
+        assertThat(changes)
+                .hasSizeGreaterThan(40)
+                .noneMatch(text -> Sentences.change("n1", text).endsWith(text));
     }
 
     @Test
@@ -151,6 +214,8 @@ class ChronologyTest {
         assertThat(told)
                 .contains("single_leaseholder: ")
                 .containsSubsequence(
-                        "'s write is answered", "'s read is answered", "linearizable(kv): ");
+                        "'s write is answered", "'s read is answered", "linearizable(kv): ")
+                .containsPattern("'s write is due: \\S+ to key -?\\d+\n")
+                .containsPattern("'s read is answered: key -?\\d+ has no value\n");
     }
 }

@@ -78,6 +78,10 @@ public final class CauseLog implements RunObserver, CauseListener {
 
     /** An operation that is over, with what led to its steps, in order of time. */
     record Ended(Operation operation, int[] causes) {
+        String load() {
+            return operation.sample().load();
+        }
+
         long fromNanos() {
             return operation.sample().dueAtNanos();
         }
@@ -174,6 +178,22 @@ public final class CauseLog implements RunObserver, CauseListener {
     /** Whether an instant, since zero, lies behind the scenario's horizon. */
     boolean isBehindHorizon(long atNanos) {
         return run.filter(made -> atNanos > made.scenario().horizonNanos()).isPresent();
+    }
+
+    /** How an operation ended, in words that follow its name. */
+    String ending(Ended operation) {
+        return switch (operation.operation().sample().ending()) {
+            case OK -> " is answered";
+            case FAIL -> " has failed";
+            case INFO -> {
+                if (!operation.wasSent()) {
+                    yield " is given up, never sent";
+                }
+                yield isCutOff(operation.operation().sample())
+                        ? " is given up: the run is over"
+                        : " ends unknown";
+            }
+        };
     }
 
     /** Whether an operation without an answer had less time than its load gives it. */

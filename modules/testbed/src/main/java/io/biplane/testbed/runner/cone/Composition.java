@@ -218,18 +218,7 @@ final class Composition {
         String lane = operation.operation().client();
         lanes.add(lane);
         String what = operation.operation().sample().operation();
-        String ending = switch (operation.operation().sample().ending()) {
-            case OK -> " is answered";
-            case FAIL -> " has failed";
-            case INFO -> {
-                if (!operation.wasSent()) {
-                    yield " is given up, never sent";
-                }
-                yield log.isCutOff(operation.operation().sample())
-                        ? " is given up: the run is over"
-                        : " ends unknown";
-            }
-        };
+        String ending = log.ending(operation);
         String words = Questions.words(operation);
         return List.of(
                 new Mark(operation.fromNanos(), lane, Kind.OPERATION, what + " is due", words),

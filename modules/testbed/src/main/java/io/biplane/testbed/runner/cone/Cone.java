@@ -78,6 +78,41 @@ public final class Cone {
         }
     }
 
+    /**
+     * An operation to be told.
+     *
+     * @param line of the history, from 1, in which it was invoked; 0 when it was never sent
+     * @param endedLine the same of its end
+     * @param ending in words that follow its name: {@code " is answered"}
+     */
+    public record Told(
+            String client,
+            String name,
+            long dueAtNanos,
+            long doneAtNanos,
+            int line,
+            int endedLine,
+            String ending) {}
+
+    /** The operations that it leads to; all of their loads, if these have at most so many. */
+    public List<Told> operations(int countMax) {
+        List<String> loads = ends.operations().stream().map(Ended::load).toList();
+        List<Ended> all = log.operations().stream()
+                .filter(each -> loads.contains(each.load()))
+                .toList();
+        return (all.size() <= countMax ? all : ends.operations())
+                .stream()
+                        .map(each -> new Told(
+                                each.operation().client(),
+                                each.operation().sample().operation(),
+                                each.fromNanos(),
+                                each.untilNanos(),
+                                each.operation().line(),
+                                each.operation().endedLine(),
+                                log.ending(each)))
+                        .toList();
+    }
+
     CauseLog log() {
         return log;
     }

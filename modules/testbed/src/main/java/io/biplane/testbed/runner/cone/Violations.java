@@ -39,6 +39,9 @@ public final class Violations {
     /** Changes of the ranges that a broken invariant names. Our choice. */
     private static final int CHANGES_MAX = 6;
 
+    /** Operations that are shown where a check names none. Our choice: two pairs that race. */
+    private static final int LAST_OPERATIONS_MAX = 4;
+
     private static final Pattern RANGE = Pattern.compile("\\br([0-9]+)\\b");
 
     /** In the path of a replica's actor, and of those below it. */
@@ -121,10 +124,26 @@ public final class Violations {
                         scenario.load(each.load().orElseThrow()).orElseThrow(),
                         result.details().history()))
                 .map(finding -> witnesses(finding, result.details().history()))
+                .map(named -> named.isEmpty() ? lastOf(asked.get(), check) : named)
                 .orElse(List.of());
         return witnesses.isEmpty()
                 ? ofLease(words)
                 : Optional.of(ends(words, witnesses, check.atNanos().orElse(0)));
+    }
+
+    /**
+     * A final read is no operation of a client. Where it alone shows that a check of ours is
+     * broken, the reads of the load have not: what the load did last is nearest to the cause.
+     */
+    private List<Ended> lastOf(Check asked, CheckResult broken) {
+        if (asked.ownClass().isPresent() || !asked.hasToHold()) {
+            return List.of();
+        }
+        List<Ended> sent = log.operations().stream()
+                .filter(each -> each.wasSent() && asked.load().equals(Optional.of(each.load())))
+                .filter(each -> each.fromNanos() <= broken.atNanos().orElse(0))
+                .toList();
+        return sent.subList(Math.max(0, sent.size() - LAST_OPERATIONS_MAX), sent.size());
     }
 
     /**
