@@ -1,13 +1,11 @@
 package io.biplane.cli.inspect;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.InspectFlags;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
-import io.biplane.cli.store.Aside;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.testbed.result.Inspection;
@@ -17,7 +15,6 @@ import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.api.RunResult;
 import io.biplane.testbed.runner.api.VariantResult;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,13 +61,12 @@ public final class Inspector {
                 flags.untilNanos(),
                 stepping,
                 flags.streams().isEmpty() ? Optional.empty() : Optional.of(decisions));
-        try (Aside aside = Aside.create();
-                Interruption.Polling polling = environment.interruption().poll()) {
-            RunRequest request = new RunRequest(
+        try (Interruption.Polling polling = environment.interruption().poll()) {
+            // Files, and what only they need, take a fifth of a run.
+            RunRequest request = RunRequest.measuring(
                             header,
-                            aside.path(),
-                            runFlags.displayEveryNanos(),
                             () -> environment.interruption().isRequested() || stepping.isOver())
+                    .showingEvery(runFlags.displayEveryNanos())
                     .inspecting(inspection);
             RunResult result = environment.engine().get().runAsFarAsItGoes(request, console);
             for (VariantResult variant : result.variants()) {
@@ -95,8 +91,6 @@ public final class Inspector {
             decisions
                     .unknown()
                     .forEach(line -> stepping.environment().err().print("biplane: " + line + "\n"));
-        } catch (IOException unwritable) {
-            throw CommandFailure.of("cannot write", unwritable);
         }
     }
 

@@ -77,6 +77,21 @@ public record RunRequest(
                 Optional.empty());
     }
 
+    /** The same with ticks for its observer, so many nanoseconds apart. */
+    public RunRequest showingEvery(long nanos) {
+        return new RunRequest(
+                header,
+                folder,
+                nanos,
+                interrupted,
+                executor,
+                inspection,
+                messagesOf,
+                following,
+                reseeding,
+                canary);
+    }
+
     /** The same on threads of somebody's. */
     public RunRequest on(Executor other) {
         return new RunRequest(
