@@ -2,7 +2,7 @@
 scenario: a link loses packets in bursts
 description: >-
   For 300 ms on average nothing passes, then everything. TCP waits twice as long with each try, so an operation may take longer than the
-  burst it met; nothing is lost. With one seed in fifty, try after try meets a burst until the leaseholder loses its peers' support,
+  burst it met; nothing is lost. With some seeds try after try meets a burst until the leaseholder loses its peers' support,
   and the lease moves.
 
 clusters:
@@ -16,7 +16,7 @@ load:
   kv: { workload: kv, clients: 9, rate: 60/s, read_percent: 50, keys: 20, timeout: 30s }
 
 timeline:
-  - { at: 2s, id: bursts, slow_network: { from: leaseholder(main.kv), loss: 20%, burst: 300ms }, for: 8s }
+  - { at: 1s, id: bursts, slow_network: { from: leaseholder(main.kv), loss: 30%, burst: 300ms }, for: 10s }
 
 warmup: 0s
 horizon: 20s

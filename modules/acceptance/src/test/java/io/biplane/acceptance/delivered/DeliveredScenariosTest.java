@@ -34,13 +34,13 @@ import java.util.regex.Pattern;
  * Every delivered scenario holds what it promises, and gives the digests, events and histories that
  * another process recorded. The long ones are left to {@link LongScenariosTest}, unless the record
  * is written anew or more is asked for: seeds {@code 1} up to {@code -Dbiplane.seeds}, or
- * {@code -Dbiplane.repeat=all}. A second process repeats a few byte for byte, reports too; with
+ * {@code -Dbiplane.repeat=all}. A second process repeats a tenth byte for byte, reports too; with
  * that property all of them. Messages between hosts are read from their bytes in the second
  * process; {@link WireCheckedScenariosTest} does so in all.
  */
 final class DeliveredScenariosTest {
     private static final Pattern README_DIGEST = Pattern.compile(" variant .* digest (\\w+)");
-    private static final int REPEATED_FILES = 4;
+    private static final int REPEATED_ONE_IN = 10;
     private static final long REPEATED_EVENTS_MAX = 250_000;
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
@@ -101,7 +101,7 @@ final class DeliveredScenariosTest {
             }
         }
         List<Path> drawn = new ArrayList<>();
-        while (drawn.size() < REPEATED_FILES) {
+        while (drawn.size() * REPEATED_ONE_IN < DeliveredFiles.all().size()) {
             drawn.add(files.remove(random.nextInt(files.size())));
         }
         return drawn;

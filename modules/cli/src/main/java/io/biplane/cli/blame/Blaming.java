@@ -130,7 +130,7 @@ final class Blaming {
                 Locale.ROOT,
                 "%s, after %.1f s; trying %d futures from each of %d moments on",
                 baseline.what(),
-                baseline.endNanos() / 1e9,
+                baseline.failedByNanos() / 1e9,
                 means.futures(),
                 means.moments()));
         return baseline;
@@ -141,7 +141,7 @@ final class Blaming {
         return baseline.until(
                         Math.min(
                                 baseline.scenario().horizonNanos(),
-                                baseline.endNanos() + LATER_NANOS),
+                                baseline.failedByNanos() + LATER_NANOS),
                         judge)
                 .filter(shorter -> SeedRun.measure(
                                 judge.engine(),

@@ -3,6 +3,7 @@ package io.biplane.cli.shrink;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.shrink.Judge.Judged;
+import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
@@ -65,6 +66,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
             LoadMetric.P99,
             LoadMetric.P999,
             LoadMetric.SERVICE_P99);
+    private static final Set<LoadMetric> OF_THE_WORST =
+            EnumSet.of(LoadMetric.UNAVAILABLE, LoadMetric.MAX);
     private static final long ROUND_NANOS = 100_000_000L;
 
     /**
@@ -377,6 +380,28 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         return Size.of(scenario, endNanos());
     }
 
+    /**
+     * By when the run had failed, whatever came then. That is before the {@linkplain #endNanos end}
+     * of a bound's window if one outage or one latency had passed the bound.
+     */
+    public long failedByNanos() {
+        return thresholds(judged).stream()
+                .filter(found -> found.outcome() == Outcome.BROKEN
+                        && found.threshold().text().equals(failure.name()))
+                .filter(found -> found.threshold().metric() instanceof Metric.OfLoad ofLoad
+                        && OF_THE_WORST.contains(ofLoad.metric()))
+                .filter(found -> found.threshold().bound() instanceof Bound.Absolute bound
+                        && !bound.asksForMore())
+                .flatMapToLong(found -> found.atNanos().stream()
+                        .map(at -> at + (long) found.threshold().bound().limit()))
+                .map(Baseline::roundedUp)
+                .reduce(endNanos(), Math::min);
+    }
+
+    private static long roundedUp(long nanos) {
+        return (nanos + ROUND_NANOS - 1) / ROUND_NANOS * ROUND_NANOS;
+    }
+
     /** When the failure was over: no later moment has anything to do with it. */
     public long endNanos() {
         LongStream ends = judged.run().variants().stream()
@@ -393,7 +418,6 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         long end = judged.run().isStopped()
                 ? judged.endedAtNanos() + 1
                 : ends.min().orElse(scenario.horizonNanos());
-        return Math.min(
-                scenario.horizonNanos(), (end + ROUND_NANOS - 1) / ROUND_NANOS * ROUND_NANOS);
+        return Math.min(scenario.horizonNanos(), roundedUp(end));
     }
 }
