@@ -80,6 +80,25 @@ class BlameTest {
                 .contains("point of no return", "6.000 s: 8 of 8 fail");
     }
 
+    /** The outage begins at 4 s and has passed its bound at 6 s. */
+    @Test
+    void futures_end_five_seconds_after_a_wait_has_passed_its_bound() throws Exception {
+        Session session = new Session();
+
+        int code = session.run(
+                "blame",
+                file().toString(),
+                "--seed=10",
+                "--duration=60s",
+                "--futures=1",
+                "--moments=1",
+                "--out=" + folder.resolve("still.svg"));
+
+        assertThat(code).as(session.out() + session.err()).isZero();
+        assertThat(session.out())
+                .contains("not counted: futures end at 11.000s, and may fail later");
+    }
+
     @Test
     @Tag("slow")
     void futures_from_before_a_mark_are_not_the_run_itself_behind_it() throws Exception {
