@@ -2,8 +2,10 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.FreshJvm;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.clustered.worker.SwarmWorker;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.runner.api.RunObserver;
 import io.biplane.testbed.runner.api.RunResult;
@@ -29,6 +31,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -197,6 +200,53 @@ class SwarmWorkersTest {
                 .as(alone.out() + alone.err())
                 .isZero();
         assertThat(files(folder.resolve("shared"))).isEqualTo(files(folder.resolve("alone")));
+        assertThat(attempts(folder.resolve("shared")))
+                .hasSize(18)
+                .allSatisfy((seed, holders) -> assertThat(holders).isNotEmpty());
+    }
+
+    /** By seed, who was given it. */
+    private static Map<Long, List<String>> attempts(Path store) throws IOException {
+        Map<Long, List<String>> attempts = new TreeMap<>();
+        Pattern.compile("\"seed\" : (\\d+),\\s*\"attempts\" : \\[ \"(.*)\" ]")
+                .matcher(Files.readString(store.resolve("latest/timings.json")))
+                .results()
+                .forEach(run -> attempts.put(
+                        Long.valueOf(run.group(1)), List.of(run.group(2).split("\", \""))));
+        return attempts;
+    }
+
+    /**
+     * Each process ends one run and is interrupted in the next; the last finds nothing to do but
+     * that.
+     */
+    @Test
+    @Tag("slow")
+    void the_attempts_of_all_earlier_processes_stand_in_the_timings() throws Exception {
+        Path file = Files.writeString(folder.resolve("small.yaml"), SMALL);
+        Path store = folder.resolve("alone");
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
+        List<String> swarm = List.of("swarm", "" + file, "--seeds=1..3", "--jobs=1", "--repeat=0");
+        for (long last : List.of(2L, 3L, 4L)) {
+            Session session = new Session().with("BIPLANE_OUT", store.toString());
+            session.with((request, observer) -> {
+                if (request.header().first().seed() == last) {
+                    session.interruption().signal();
+                }
+                return real.run(request, observer);
+            });
+            List<String> words = new ArrayList<>(swarm);
+            if (last > 2) {
+                words.add("--resume=" + store.resolve("current"));
+            }
+            assertThat(session.run(words.toArray(String[]::new)))
+                    .as(session.err())
+                    .isEqualTo(last > 3 ? 0 : 130);
+        }
+
+        List<String> twice = List.of("coordinator", "coordinator");
+        assertThat(attempts(store).values()).containsExactly(List.of("coordinator"), twice, twice);
+        assertThat(store.resolve("latest/attempts.jsonl")).doesNotExist();
     }
 
     /**
@@ -288,6 +338,39 @@ class SwarmWorkersTest {
         assertThat(code.join()).isZero();
     }
 
+    /** With no runs of its own it would wait, and say nothing. */
+    @Test
+    @Tag("slow")
+    @Timeout(value = WAIT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_swarm_says_that_it_has_refused_a_worker_of_another_build() throws Exception {
+        Path file = Files.writeString(folder.resolve("small.yaml"), SMALL);
+        Session swarm = new Session().with("BIPLANE_OUT", folder.toString());
+        CompletableFuture<String> address = new CompletableFuture<>();
+        swarm.with(() -> {
+            LISTENS.matcher(swarm.err()).results().forEach(told -> address.complete(told.group(1)));
+            return 0L;
+        });
+        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
+                () -> swarm.run("swarm", file.toString(), "--seeds=1", "--jobs=0", "--bind=0"));
+        try {
+            SwarmWorker.Settings old = new SwarmWorker.Settings(
+                    HostPort.parse(address.get()),
+                    HostPort.parse("127.0.0.1:0"),
+                    "0.0.1-old",
+                    1,
+                    folder.resolve("spool"));
+            new SwarmWorker(old, (order, job, isOver) -> Optional.empty(), news -> {})
+                    .run(() -> false);
+        } finally {
+            swarm.interruption().signal();
+        }
+
+        assertThat(code.get()).isEqualTo(130);
+        assertThat(swarm.err())
+                .containsOnlyOnce(" is refused: its build is 0.0.1-old, this is "
+                        + BuildId.running() + "; start it from this one");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "17173, 127.0.0.1:17173",
@@ -322,6 +405,7 @@ class SwarmWorkersTest {
         assertThat(swarm.run("swarm", file.toString(), "--jobs=0", "--bind=0", "--budget=20s"))
                 .isEqualTo(2);
         assertThat(swarm.err()).contains("make several swarms of them");
+        assertThat(folder.resolve("swarm")).doesNotExist();
     }
 
     @Test
@@ -350,6 +434,7 @@ class SwarmWorkersTest {
             assertThat(Files.isSymbolicLink(folder.resolve("alone/current")))
                     .as("it would hide the swarm that has the port from --resume")
                     .isFalse();
+            assertThat(folder.resolve("alone/swarm")).as("nothing was begun").doesNotExist();
             Session worker = new Session().with("BIPLANE_OUT", folder.toString());
             assertThat(worker.run("worker", "--join", "127.0.0.1:1", "--bind", address))
                     .isEqualTo(2);

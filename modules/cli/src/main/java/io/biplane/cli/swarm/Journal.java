@@ -4,6 +4,8 @@ import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.seeds.SeedList;
+import io.biplane.clustered.lease.AttemptLog;
+import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.Json;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
@@ -31,10 +33,12 @@ import java.util.regex.Pattern;
 
 /**
  * The runs of a swarm that are over, in full, one a line behind the swarm's id. Whatever ends the
- * process, the next one goes on from here. Gone when the swarm has come to its end.
+ * process, the next one goes on from here. Who was given which run stands in a file beside it. Both
+ * are gone when the swarm has come to its end.
  */
 record Journal(Path path) {
     private static final String NAME = "journal.jsonl";
+    private static final String ATTEMPTS = "attempts.jsonl";
 
     /** Behind the id: a run's number, and the seeds that draw it. */
     private static final Pattern FIRST = Pattern.compile(" (\\d+)(?:,(\\S+))?");
@@ -94,6 +98,20 @@ record Journal(Path path) {
         WholeFile.write(path, text);
     }
 
+    private AttemptLog attempts() {
+        return new AttemptLog(path.resolveSibling(ATTEMPTS));
+    }
+
+    /** Takes over who was given which run by the processes before this one. */
+    void takeAttemptsOf(Path earlier) throws IOException {
+        attempts().takeOver(in(earlier).attempts());
+    }
+
+    /** Leases that know the attempts so far, and write down each further one. */
+    Leases leases(int count, Set<Integer> first, Consumer<String> tell) throws IOException {
+        return new Leases(count, first, attempts().read(), attempts().adding(tell));
+    }
+
     /** Adds a run; for any thread. */
     synchronized void add(SwarmRun run) throws IOException {
         Files.writeString(
@@ -112,6 +130,7 @@ record Journal(Path path) {
     /** The swarm has come to its end. */
     void end() throws IOException {
         Files.deleteIfExists(path);
+        Files.deleteIfExists(attempts().path());
     }
 
     /**

@@ -66,6 +66,24 @@ public final class SwarmCommand implements Callable<Integer> {
         this.environment = environment;
     }
 
+    /**
+     * Flags that change the scenarios, seed apart.
+     *
+     * @param typed as a shell takes them, for replay commands
+     * @param arguments as another process takes them
+     */
+    record Changes(List<String> typed, List<String> arguments) {
+        Changes {
+            typed = List.copyOf(typed);
+            arguments = List.copyOf(arguments);
+        }
+
+        /** Those that not every swarm has. */
+        List<String> ofFiles() {
+            return typed.stream().filter(flag -> !flag.equals(FLAG)).toList();
+        }
+    }
+
     @Override
     public Integer call() {
         environment.timings().enter(Timings.Phase.LANGUAGE);
@@ -100,8 +118,7 @@ public final class SwarmCommand implements Callable<Integer> {
         }
         scenarios.forEach(scenario -> Problems.printNotes(scenario, environment));
         Problems.tellWhatSwarmsLeaveOut(scenarios, environment);
-        SwarmRunner.Changes changes = new SwarmRunner.Changes(
-                with(scenarioFlags.again()), with(scenarioFlags.arguments()));
+        Changes changes = new Changes(with(scenarioFlags.again()), with(scenarioFlags.arguments()));
         return new SwarmRunner(environment, flags, consoleFlags, changes)
                 .run(scenarios, seeds, startedAt)
                 .number();

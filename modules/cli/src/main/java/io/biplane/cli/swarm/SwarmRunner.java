@@ -8,6 +8,7 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.seeds.SeedList;
 import io.biplane.cli.store.RunFolder;
+import io.biplane.cli.swarm.SwarmCommand.Changes;
 import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
@@ -47,26 +48,6 @@ final class SwarmRunner {
     private final ConsoleFlags consoleFlags;
     private final Changes changes;
 
-    /**
-     * Flags that change the scenarios, seed apart.
-     *
-     * @param typed as a shell takes them, for replay commands
-     * @param arguments as another process takes them
-     */
-    record Changes(List<String> typed, List<String> arguments) {
-        Changes {
-            typed = List.copyOf(typed);
-            arguments = List.copyOf(arguments);
-        }
-
-        /** Those that not every swarm has. */
-        List<String> ofFiles() {
-            return typed.stream()
-                    .filter(flag -> !flag.equals(SwarmCommand.FLAG))
-                    .toList();
-        }
-    }
-
     /** A runner for one command line. */
     SwarmRunner(
             CliEnvironment environment,
@@ -91,6 +72,7 @@ final class SwarmRunner {
         try (Interruption.Polling polling = environment.interruption().poll()) {
             Corpus corpus = Corpus.of(store);
             Plan plan = plan(files, seeds, corpus);
+            flags.bind().ifPresent(bind -> Visitors.check(bind, plan.order()));
             // Before anything runs: a folder that cannot be written would cost all results.
             RunFolder folder = RunFolder.prepare(
                     store,
@@ -221,8 +203,15 @@ final class SwarmRunner {
             Optional<Path> earlier) {
         Journal begin(Path folder, String asked) throws IOException {
             Journal journal = Journal.in(folder);
+            if (earlier.isPresent()) {
+                journal.takeAttemptsOf(earlier.get());
+            }
             journal.begin(order.id(), asked, orders.paths(), first, known);
             return journal;
+        }
+
+        Leases leases(Journal journal, Consumer<String> tell) throws IOException {
+            return journal.leases(orders.count(), first.keySet(), tell);
         }
     }
 
@@ -266,7 +255,7 @@ final class SwarmRunner {
             Plan plan, RunFolder folder, int threads, long until, Cost cost, Watch watch)
             throws IOException, InterruptedException {
         Orders orders = plan.orders();
-        Leases leases = new Leases(orders.count(), plan.first().keySet());
+        Leases leases = plan.leases(watch.journal, environment::tell);
         Generations generations = new Generations(orders, leases, plan.first());
         ToIntFunction<SwarmRun> numberOf = orders.numbering();
         ClassBudget classBudget =

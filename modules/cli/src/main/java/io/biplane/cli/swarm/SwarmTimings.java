@@ -15,7 +15,8 @@ import java.util.SortedMap;
  * What depends on machines and luck, and so stands in no other file of a swarm.
  *
  * @param work of this process alone
- * @param attempts who was given each run, by its number
+ * @param attempts who was given each run, by its number; also by the processes that this one
+ *     resumes
  */
 record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> attempts) {
     private static final String FILE = "timings.json";

@@ -1,9 +1,12 @@
 package io.biplane.cli.swarm;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.CommandFailure;
+import io.biplane.cli.process.BuildId;
 import io.biplane.clustered.coordinator.Results;
 import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.message.Json;
+import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.testbed.runner.swarm.SwarmRun;
@@ -12,6 +15,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +46,7 @@ final class Visitors implements Results, AutoCloseable {
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final List<SwarmCoordinator> coordinators = new ArrayList<>();
     private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
+    private final Set<String> refused = new ConcurrentSkipListSet<>();
 
     /**
      * Nobody yet.
@@ -60,15 +66,24 @@ final class Visitors implements Results, AutoCloseable {
         this.isBroken = isBroken;
     }
 
-    /** Begins to listen. */
-    void invite(HostPort bind, SwarmCoordinator.Work work) {
-        int orderBytes = Json.write(work.order()).getBytes(StandardCharsets.UTF_8).length;
+    /** Refuses a swarm in which no worker could take part, before it has a folder. */
+    static void check(HostPort bind, ToWorker.Order order) {
+        int orderBytes = Json.write(order).getBytes(StandardCharsets.UTF_8).length;
         if (orderBytes > ClusterSystem.FRAME_BYTES_MAX - ENVELOPE_BYTES) {
             throw CommandFailure.usage("--bind: the files have " + orderBytes / 1024
                     + " KiB together, and a worker can be sent "
                     + (ClusterSystem.FRAME_BYTES_MAX - ENVELOPE_BYTES) / 1024
                     + "; make several swarms of them");
         }
+        try {
+            ClusterSystem.checkFree(bind);
+        } catch (ClusterSystem.CannotListen taken) {
+            throw CommandFailure.usage("--bind: " + taken.getMessage());
+        }
+    }
+
+    /** Begins to listen; somebody may have taken the port since the {@link #check}. */
+    void invite(HostPort bind, SwarmCoordinator.Work work) {
         try {
             coordinators.add(SwarmCoordinator.start(bind, work, this));
         } catch (ClusterSystem.CannotListen taken) {
@@ -111,6 +126,15 @@ final class Visitors implements Results, AutoCloseable {
     public void joined(String worker, int slots) {
         tell("worker " + worker + " joined, " + slots + (slots == 1 ? " run" : " runs")
                 + " at a time");
+    }
+
+    @Override
+    public void refused(String worker, String build) {
+        // It asks until it has heard the answer.
+        if (refused.add(worker)) {
+            tell(Visible.line("worker " + worker + " is refused: its build is " + build
+                    + ", this is " + BuildId.running() + "; start it from this one"));
+        }
     }
 
     @Override

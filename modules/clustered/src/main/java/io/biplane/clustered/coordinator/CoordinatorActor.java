@@ -100,6 +100,7 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
 
     private Behavior<ToCoordinator> onEnlist(ToCoordinator.Enlist wish) {
         if (!wish.build().equals(work.build())) {
+            results.refused(wish.worker(), wish.build());
             wish.from()
                     .tell(new ToWorker.Refused("the swarm is run by build " + work.build()
                             + ", this is " + wish.build()
@@ -137,7 +138,7 @@ final class CoordinatorActor extends AbstractBehavior<ToCoordinator> {
             return this;
         }
         arriving.remove(ended.worker());
-        if (work.leases().end(ended.job())) {
+        if (work.leases().endBy(ended.worker(), ended.job())) {
             results.ended(ended.job(), run.get());
         }
         Enlisted worker = workers.get(ended.worker());

@@ -15,6 +15,9 @@ public interface Results {
     /** A worker takes part; told once for each time it comes. */
     void joined(String worker, int slots);
 
+    /** A worker of another build is sent away; told each time it asks. */
+    default void refused(String worker, String build) {}
+
     /** A worker is gone; the runs it had are open again. */
     void left(String worker);
 

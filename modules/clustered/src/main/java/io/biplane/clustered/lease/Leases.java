@@ -1,5 +1,7 @@
 package io.biplane.clustered.lease;
 
+import io.biplane.clustered.lease.AttemptLog.Attempt;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -11,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The runs of a swarm by number, and who has them: each is shut, open, leased to a holder, or over.
@@ -28,6 +31,7 @@ public final class Leases {
     private final TreeMap<Integer, String> leased = new TreeMap<>();
     private final TreeMap<Integer, List<String>> attempts = new TreeMap<>();
     private final BitSet ended = new BitSet();
+    private final Consumer<Attempt> keep;
     private final int count;
     /** From here on nobody may have runs yet, but those to begin with. */
     private int shutFrom;
@@ -38,7 +42,19 @@ public final class Leases {
      * @param first those to begin with, whatever their numbers
      */
     public Leases(int count, Set<Integer> first) {
+        this(count, first, List.of(), attempt -> {});
+    }
+
+    /**
+     * The same for a swarm that may outlast its process.
+     *
+     * @param earlier attempts that earlier processes have kept
+     * @param keep takes each new one before its holder has the run, one at a time
+     */
+    public Leases(int count, Set<Integer> first, List<Attempt> earlier, Consumer<Attempt> keep) {
         this.count = count;
+        this.keep = keep;
+        earlier.stream().filter(one -> one.job() >= 0 && one.job() < count).forEach(this::note);
         open = new TreeSet<>(Comparator.comparing((Integer job) -> !first.contains(job))
                 .thenComparing(Comparator.naturalOrder()));
         open.addAll(first);
@@ -60,10 +76,15 @@ public final class Leases {
         while (taken.size() < most && !open.isEmpty()) {
             int job = open.pollFirst();
             leased.put(job, holder);
-            attempts.computeIfAbsent(job, first -> new ArrayList<>(1)).add(holder);
+            keep.accept(note(new Attempt(job, holder)));
             taken.add(job);
         }
         return taken;
+    }
+
+    private Attempt note(Attempt attempt) {
+        attempts.computeIfAbsent(attempt.job(), first -> new ArrayList<>(1)).add(attempt.holder());
+        return attempt;
     }
 
     /**
@@ -107,6 +128,17 @@ public final class Leases {
         ended.set(job);
         notifyAll();
         return isFirst;
+    }
+
+    /**
+     * The same by a result that somebody sends. If nobody is known to have been given the run, as
+     * by an equal swarm that was not resumed, it counts as the sender's attempt.
+     */
+    public synchronized boolean endBy(String sender, int job) {
+        if (!ended.get(job) && !attempts.containsKey(job)) {
+            keep.accept(note(new Attempt(job, sender)));
+        }
+        return end(job);
     }
 
     /** A holder is gone: what it had is open again. */

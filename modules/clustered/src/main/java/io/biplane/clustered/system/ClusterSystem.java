@@ -69,10 +69,23 @@ public final class ClusterSystem {
                 .resolve();
         // Before the system's threads all ask for a logger at once, of which SLF4J complains.
         LoggerFactory.getILoggerFactory();
+        // Akka would find out too, and log a stack trace.
+        checkFree(at);
         try {
-            // Akka would find out too, and log a stack trace.
-            new ServerSocket(at.port(), 1, InetAddress.getByName(at.host())).close();
             return ActorSystem.create(guardian, NAME, config);
+        } catch (RuntimeException taken) {
+            throw new CannotListen(at, taken);
+        }
+    }
+
+    /**
+     * Tries whether a system could listen there now.
+     *
+     * @throws CannotListen as {@link #start} does
+     */
+    public static void checkFree(HostPort at) {
+        try {
+            new ServerSocket(at.port(), 1, InetAddress.getByName(at.host())).close();
         } catch (IOException | RuntimeException taken) {
             throw new CannotListen(at, taken);
         }

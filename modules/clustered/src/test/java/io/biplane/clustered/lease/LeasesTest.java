@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.random.SimRandom;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +21,29 @@ import java.util.TreeSet;
 class LeasesTest {
     private static final int JOBS = 20;
     private static final List<String> HOLDERS = List.of("", "a", "b");
+
+    @Test
+    void attempts_outlast_their_process(@TempDir Path folder) throws IOException {
+        AttemptLog first = new AttemptLog(folder.resolve("first"));
+        Leases before = new Leases(3, Set.of(0, 1), first.read(), first.adding(told -> {}));
+        before.take("a", 2);
+        Files.writeString(
+                first.path(),
+                "{\"job\":9,\"holder\":\"x\"}\n{}\n{\"job\":2,\"ho",
+                StandardOpenOption.APPEND);
+
+        AttemptLog second = new AttemptLog(folder.resolve("second"));
+        second.takeOver(first);
+        Leases after = new Leases(3, Set.of(0, 1), second.read(), second.adding(told -> {}));
+        after.endBy("a", 0);
+        after.take("b", 1);
+        after.endBy("c", 2);
+
+        assertThat(after.attempts().values())
+                .containsExactly(List.of("a"), List.of("a", "b"), List.of("c"));
+        assertThat(new Leases(3, Set.of(), second.read(), one -> {}).attempts())
+                .isEqualTo(after.attempts());
+    }
 
     @Test
     void every_run_is_ended_once() {
