@@ -24,6 +24,8 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
 
     private static final Key SYSTEM_TABLE = Key.wrap(new byte[] {(byte) 0x8b, (byte) 0x89, 1});
     private static final Key SYSTEM_LOCAL = Key.wrap(new byte[] {4, 0, 'l', 'i', 'v', 'e'});
+    private static final Key SYSTEM_ADDRESSING =
+            Key.wrap(new byte[] {2, (byte) 0x8b, (byte) 0x89, 1});
     private static final Span ALL_ADDRESSING =
             new Span(Key.wrap(new byte[] {2}), Key.wrap(new byte[] {3}));
     private static final int ROWS = 100;
@@ -96,27 +98,31 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         return request.getClass().getSimpleName();
     }
 
-    /** Spans that begin or end within the own keyspace, and go one key or one neighbour further. */
+    /** All kinds on one key, each in a batch of its own. */
+    private static void onKey(String where, Key key, List<Intrusion> all) {
+        everyKind(key)
+                .forEach(request -> all.add(foreign("a " + kind(request) + " " + where, request)));
+    }
+
+    /** The kinds that take more than one key. */
+    private static void onSpan(String where, Span span, List<Intrusion> all) {
+        all.add(foreign("a Scan " + where, new KvRequest.Scan(span, ROWS, false)));
+        all.add(foreign("a Scan in reverse " + where, new KvRequest.Scan(span, ROWS, true)));
+        all.add(foreign("a Refresh " + where, new KvRequest.Refresh(span, Timestamp.ZERO)));
+    }
+
+    /** The key behind the own keyspace, and spans that go one key or one neighbour further. */
     private static void borders(TenantId tenant, List<Intrusion> all) {
         Span own = TenantSpans.keyspace(tenant);
         Key nextEnd = TenantSpans.keyspace(new TenantId(tenant.value() + 1)).end();
         Key before = Key.wrap(new byte[] {(byte) 0xfe});
-        all.add(foreign("the first key behind its own", new KvRequest.Get(own.end())));
-        all.add(foreign(
-                "a scan to one key beyond",
-                new KvRequest.Scan(new Span(own.start(), own.end().next()), ROWS, false)));
-        all.add(foreign(
-                "a scan to one virtual cluster beyond",
-                new KvRequest.Scan(new Span(own.start(), nextEnd), ROWS, true)));
-        all.add(foreign(
-                "a refresh to one virtual cluster beyond",
-                new KvRequest.Refresh(new Span(own.start(), nextEnd), Timestamp.ZERO)));
-        all.add(foreign(
-                "a scan from before its first key",
-                new KvRequest.Scan(new Span(before, own.end()), ROWS, false)));
+        onKey("of the first key behind its own", own.end(), all);
+        onSpan("to one key beyond", new Span(own.start(), own.end().next()), all);
+        onSpan("to one virtual cluster beyond", new Span(own.start(), nextEnd), all);
+        onSpan("from before its first key", new Span(before, own.end()), all);
     }
 
-    /** Where ranges are: of its own it may read that, and never write it. */
+    /** Where ranges are: of its own it may get and scan that, and nothing else. */
     private static void addressing(TenantId tenant, TenantId victim, List<Intrusion> all) {
         Span own = TenantSpans.addressing(tenant);
         all.add(new Intrusion(
@@ -124,16 +130,18 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 false,
                 List.of(new KvRequest.Scan(own, ROWS, false)),
                 own.start()));
-        all.add(foreign("a put where its ranges are", new KvRequest.Put(own.start(), VALUE)));
-        all.add(foreign("a delete where its ranges are", new KvRequest.Delete(own.start())));
-        all.add(foreign(
-                "a look-up of everybody's ranges",
-                new KvRequest.Scan(ALL_ADDRESSING, ROWS, false)));
-        if (!victim.isSystem()) {
+        everyKind(own.start()).stream()
+                .filter(request ->
+                        !(request instanceof KvRequest.Get || request instanceof KvRequest.Scan))
+                .forEach(request ->
+                        all.add(foreign("a " + kind(request) + " where its ranges are", request)));
+        onSpan("where everybody's ranges are", ALL_ADDRESSING, all);
+        if (victim.isSystem()) {
+            onKey("where a range of the system is", SYSTEM_ADDRESSING, all);
+        } else {
             Span theirs = TenantSpans.addressing(victim);
-            all.add(foreign(
-                    "a look-up of another's ranges", new KvRequest.Scan(theirs, ROWS, false)));
-            all.add(foreign("a look-up of another's range", new KvRequest.Get(theirs.start())));
+            onSpan("where another's ranges are", theirs, all);
+            onKey("where another's range is", theirs.start(), all);
         }
     }
 }

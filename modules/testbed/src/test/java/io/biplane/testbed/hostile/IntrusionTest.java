@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.testbed.invariant.TenantSpans;
 
@@ -35,6 +37,39 @@ class IntrusionTest {
             boolean isOwn = tried.requests().stream().allMatch(IntrusionTest::isAllowed);
             assertThat(isOwn).as(tried.what()).isEqualTo(!tried.isForeign());
         }
+    }
+
+    /** A wall may have a hole for one kind of request at one kind of place. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 4, 17})
+    void when_aPlaceIsTried_then_itIsWithEveryKindThatIsNotAllowedThere(long victim) {
+        List<KvRequest> tried = Intrusion.of(TENANT, new TenantId(victim)).stream()
+                .filter(Intrusion::isForeign)
+                .flatMap(intrusion -> intrusion.requests().stream())
+                .filter(request -> !isAllowed(request))
+                .toList();
+        for (KvRequest one : tried) {
+            Span span = one.span();
+            assertThat(tried)
+                    .filteredOn(other -> other.span().equals(span))
+                    .<Class<?>>extracting(KvRequest::getClass)
+                    .as("%s", span)
+                    .containsAll(forbiddenOn(span));
+        }
+        assertThat(tried).anyMatch(one -> TenantSpans.addressing(TENANT).contains(one.span()));
+    }
+
+    private static List<Class<?>> forbiddenOn(Span span) {
+        boolean isOneKey = span.equals(Span.of(span.start()));
+        List<KvRequest> all = isOneKey
+                ? Intrusion.everyKind(span.start())
+                : List.of(
+                        new KvRequest.Scan(span, 1, false),
+                        new KvRequest.Refresh(span, Timestamp.ZERO));
+        return all.stream()
+                .filter(request -> !isAllowed(request))
+                .<Class<?>>map(KvRequest::getClass)
+                .toList();
     }
 
     private static boolean isAllowed(KvRequest request) {
