@@ -16,6 +16,7 @@ import io.biplane.testbed.runner.step.Disruptions;
 import io.biplane.testbed.runner.step.PendingRemedies;
 import io.biplane.testbed.runner.step.Starts;
 import io.biplane.testbed.runner.step.Waiting;
+import io.biplane.testbed.runner.topology.Conflicts;
 
 import java.util.List;
 import java.util.Map;
@@ -302,12 +303,16 @@ final class LastingFaults {
 
     /**
      * Ids of the steps whose faults are of the same kind as a new one and in force on the same
-     * machines, or links.
+     * machines, or links. What two faults do to one disk cannot be told apart, whatever their
+     * verbs.
      */
     List<String> overlapped(Firing firing) {
         Set<String> places = places(firing);
         return lasting.entrySet().stream()
-                .filter(entry -> isSameKind(entry.getValue(), firing.step().verb()))
+                .filter(entry -> isSameKind(entry.getValue(), firing.step().verb())
+                        || Conflicts.shareDisks(
+                                entry.getValue().firing().step().verb(),
+                                firing.step().verb()))
                 .filter(entry ->
                         places(entry.getValue().firing()).stream().anyMatch(places::contains))
                 .map(Map.Entry::getKey)

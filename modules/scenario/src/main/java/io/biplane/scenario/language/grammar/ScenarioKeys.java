@@ -144,7 +144,7 @@ public final class ScenarioKeys {
             "false",
             "Whether the run fails when a step of the timeline does not happen as written: it never "
                     + "fires, acts on nobody or on a node that does not run, changes nothing, overlaps "
-                    + "another of its kind, is cut off by the end, or loses its statement's "
+                    + "another of its verb or another fault of its disk, is cut off by the end, or loses its statement's "
                     + "answer. Without it that is told, no more. "
                     + "Steps that are drawn (every, any_node) may find nothing to do.");
     public static final SchemaKey<List<MapShape.Named<String, List<String>>>> COMPARE = optional(

@@ -41,7 +41,7 @@ public record StepOutcome(
         NO_EFFECT,
         /** It changed nothing for some of its nodes, or left out a part of what it is for. */
         IN_PART,
-        /** A fault of the same kind was in force where it began. */
+        /** A fault of the same verb, or another of the same disk, was in force where it began. */
         OVERLAPPED,
         /** Its statement got no answer that says whether it was carried out. */
         UNKNOWN,

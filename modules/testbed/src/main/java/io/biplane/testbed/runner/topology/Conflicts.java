@@ -25,6 +25,8 @@ import java.util.stream.Stream;
  * one already. Only what is certain counts: nodes by name or place, at fixed times.
  */
 public final class Conflicts {
+    private static final String ELSEWHERE = ", or name another node";
+
     private final Scenario scenario;
     private final List<TimelineStep> steps;
     private final boolean doMembersChange;
@@ -126,7 +128,7 @@ public final class Conflicts {
         boolean isDown = earlier.verb().endsAtOnce()
                 && !(verb instanceof MachineFault.DamageDisk
                         || verb instanceof MachineFault.TornTail);
-        if (!isDown && !(isOfDisk(verb) && isOfDisk(earlier.verb()))) {
+        if (!isDown && !shareDisks(verb, earlier.verb())) {
             return;
         }
         Set<String> taken = targets(earlier)
@@ -156,10 +158,20 @@ public final class Conflicts {
                                 ? "this does nothing to " + nodes
                                         + (met.size() == 1 ? ", which is down" : ", which are down")
                                         + since + until
+                                        + "; let it begin before that step or behind a start"
+                                        + ELSEWHERE
                                 : "the disk of " + nodes + " has another fault" + since
-                                        + ": what this one does cannot be told apart"));
+                                        + ": what this one does cannot be told apart; "
+                                        + apart(earlier) + ELSEWHERE));
             }
         }
+    }
+
+    /** How a fault gets out of the time of an earlier one. */
+    private static String apart(TimelineStep earlier) {
+        return earlier.forNanos().isPresent()
+                ? "let it begin at " + DurationText.print(endNanos(earlier)) + " or later"
+                : "end that step sooner with a 'for'";
     }
 
     /** Whether a node that an earlier step took down may be back while a fault lasts. */
@@ -188,6 +200,11 @@ public final class Conflicts {
                 .flatMap(cluster -> cluster.founders().stream()
                         .filter(node -> node.isMeantBy(target, scenario.fullName(cluster, "")))
                         .map(node -> scenario.fullName(cluster, node.name())));
+    }
+
+    /** Whether both change how a disk answers, so that on one machine they are of one kind. */
+    public static boolean shareDisks(Verb one, Verb other) {
+        return isOfDisk(one) && isOfDisk(other);
     }
 
     private static boolean isOfDisk(Verb verb) {
