@@ -1,6 +1,7 @@
 package io.biplane.scenario.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.biplane.scenario.source.Note;
 
@@ -58,6 +59,75 @@ final class QuietNotesTest {
         assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
                 .singleElement()
                 .matches(note -> note.text().endsWith("ends behind the horizon") == isCutOff);
+    }
+
+    /** A node counts as dead after 5 minutes, unless that is set. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { at: 1s, wipe: n1 }                                      | [5s, 20s]    |     | 300s
+            { at: 1s, wipe: any_node }                                | [5s, 301s]   |     | 300s
+            { at: 1s, wipe: n1 }                                      | [5s, 330s]   |     |
+            { at: 1s, wipe: n1 }                                      | [5s, 20s], [30s, 40s] | | 300s
+            { at: 1s, wipe: n1 }                                      | [5s, 120s]   | 90s |
+            { at: 40s, wipe: n1 }                                     | [50s, 120s]  | 90s | 90s
+            { at: 30s, wipe: n1 }                                     | [5s, 20s]    |     |
+            { at: 1s, id: p, pause: n2, for: 1s }, { after: p, wipe: n1 } | [5s, 400s] | 10m | 600s
+            { at: 1s, decommission: n1 }, { at: 30s, wipe: n1 }       | [40s, 60s]   |     |
+            { at: 1s, wipe: n1 }, { at: 2s, sql: "SET CLUSTER SETTING server.time_until_store_dead = '80s'" } | [5s, 120s] | |
+            """)
+    void a_window_too_short_to_replace_a_wiped_node_is_noted(
+            String steps, String windows, String setting, String dead) throws Exception {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 5%s } }
+                timeline: [%s]
+                budget: { quiet: [%s], recoverable: true }
+                horizon: 400s
+                """.formatted(
+                        setting == null
+                                ? ""
+                                : ", settings: { server.time_until_store_dead: " + setting + " }",
+                        steps,
+                        windows);
+
+        assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
+                .hasSize(dead == null ? 0 : 1)
+                .allMatch(note -> note.position().line() == 3)
+                .extracting(Note::text)
+                .allSatisfy(note -> assertThat(note)
+                        .contains(
+                                "replaced after " + dead + " (server.time_until_store_dead)",
+                                "let that window end well behind"));
+    }
+
+    @Test
+    void a_time_until_dead_that_is_none_is_a_mistake_of_the_file() {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3, settings: { server.time_until_store_dead: soon } } }
+                timeline: [{ at: 1s, wipe: n1 }]
+                budget: { quiet: [[5s, 20s]] }
+                """;
+
+        assertThatExceptionOfType(InvalidScenario.class)
+                .isThrownBy(() -> ScenarioFile.parse("test.yaml", text, Overrides.NONE));
+    }
+
+    @Test
+    void a_step_in_a_run_that_is_all_quiet_has_a_remedy_that_can_be_taken() {
+        String text = """
+                scenario: s
+                clusters: { e: { nodes: 3 } }
+                timeline: [{ at: 1s, kill: n1 }]
+                budget: { quiet: [[0s, 20s]] }
+                horizon: 20s
+                """;
+
+        assertThatExceptionOfType(InvalidScenario.class)
+                .isThrownBy(() -> ScenarioFile.parse("test.yaml", text, Overrides.NONE))
+                .satisfies(invalid -> assertThat(invalid.problems().toString())
+                        .contains("let the window begin later than 1s")
+                        .doesNotContain("before 0s"));
     }
 
     @Test

@@ -188,7 +188,11 @@ final class BudgetBinder {
             report(
                     step.position(),
                     "the step can never begin: " + quiet + ", the horizon",
-                    "let it fire before " + DurationText.print(window.fromNanos()));
+                    window.fromNanos() > 0
+                            ? "let it fire before " + DurationText.print(window.fromNanos())
+                            : "let the window begin later than "
+                                    + DurationText.print(
+                                            ((StepTrigger.At) step.trigger()).atNanos()));
         } else {
             boolean isCutOff = window.untilNanos() + step.forNanos().orElse(0) > horizonNanos;
             context.note(

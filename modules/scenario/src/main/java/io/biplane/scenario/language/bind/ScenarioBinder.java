@@ -184,6 +184,7 @@ public final class ScenarioBinder {
             check.noteMisplaced(scenario, cluster);
             check.noteReplication(scenario, cluster);
             check.noteTwoNodes(scenario, cluster);
+            check.noteLostDisks(scenario, cluster);
             cluster.virtualClusters().forEach(one -> check.noteAutoUpgrade(one, cluster));
         }
         return scenario;

@@ -3,6 +3,7 @@ package io.biplane.scenario.language.bind;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SettingSpec;
@@ -14,20 +15,24 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.registry.SettingText;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.version.Releases;
 import io.biplane.settings.version.VersionRules;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Checks cluster settings against the modelled system's registry: name, value, and where they may
@@ -248,6 +253,85 @@ final class SettingCheck {
                     cluster.position(),
                     "with two nodes each range has one replica, as their number is odd, and is gone with its node; take three nodes, or write 'replication: 1'");
         }
+    }
+
+    /** Notes quiet windows that end before the replicas of a wiped node can be made anew. */
+    void noteLostDisks(Scenario scenario, ClusterSpec cluster) {
+        // A node that has left has no replicas to lose; and a value may be none.
+        if (scenario.budget().quiet().isEmpty()
+                || context.failures() > 0
+                || scenario.timeline().stream()
+                        .map(TimelineStep::verb)
+                        .anyMatch(SettingCheck::mayEmpty)) {
+            return;
+        }
+        long deadNanos = soonestDeadNanos(scenario, cluster);
+        Set<String> noted = new TreeSet<>();
+        for (TimelineStep step : scenario.timeline()) {
+            if (!wipesFounder(step, scenario, cluster)) {
+                continue;
+            }
+            boolean isFixed = step.trigger() instanceof StepTrigger.At;
+            long atNanos = isFixed ? ((StepTrigger.At) step.trigger()).atNanos() : 0;
+            scenario.budget().quiet().stream()
+                    // No fault begins in a window that lasts to the end.
+                    .filter(window -> isFixed || window.untilNanos() >= scenario.horizonNanos())
+                    .filter(window -> atNanos < window.fromNanos()
+                            && window.untilNanos() <= atNanos + deadNanos)
+                    .findFirst()
+                    .filter(window -> noted.add(step.group()))
+                    .ifPresent(window -> context.note(
+                            step.position(),
+                            "a wiped node is replaced after " + DurationText.print(deadNanos) + " ("
+                                    + SettingNames.STORE_DEAD
+                                    + "), and its ranges have to have all replicas at "
+                                    + DurationText.print(window.untilNanos())
+                                    + ", when the quiet ends: let that window end well behind "
+                                    + DurationText.print(atNanos + deadNanos)
+                                    + (deadNanos > SettingDefinition.STORE_DEAD_NANOS_MIN
+                                            ? ", or behind a shorter setting ("
+                                                    + DurationText.print(
+                                                            SettingDefinition.STORE_DEAD_NANOS_MIN)
+                                                    + " at least)"
+                                            : "")
+                                    + ", or write 'kill'"));
+        }
+    }
+
+    private static boolean mayEmpty(Verb verb) {
+        return verb instanceof ProcessVerb.MoveNode
+                || verb instanceof AdminVerb.Decommission leave && !leave.isOfWiped();
+    }
+
+    private static boolean wipesFounder(TimelineStep step, Scenario scenario, ClusterSpec cluster) {
+        return step.verb() instanceof ProcessVerb.Wipe wipe
+                && wipe.nodes().stream()
+                        .filter(target ->
+                                scenario.clusters().size() == 1 || target.mayBeIn(cluster.name()))
+                        .anyMatch(target -> cluster.founders().stream()
+                                .anyMatch(node ->
+                                        target.mayBe(scenario.fullName(cluster, node.name()))));
+    }
+
+    /** The least time of silence after which a node may count as dead in a run. */
+    private static long soonestDeadNanos(Scenario scenario, ClusterSpec cluster) {
+        String name = SettingNames.STORE_DEAD;
+        if (scenario.timeline().stream()
+                .anyMatch(step -> step.verb() instanceof AdminVerb.Sql sql
+                        && sql.statement().toLowerCase(Locale.ROOT).contains(name))) {
+            return SettingDefinition.STORE_DEAD_NANOS_MIN;
+        }
+        SettingDefinition definition = SettingsRegistry.instance().find(name).orElseThrow();
+        String system = scenario.fullName(cluster, Known.SYSTEM);
+        Stream<String> written = made(scenario, cluster).stream()
+                .filter(made -> made.virtualCluster().equals(system)
+                        && made.presentName().equals(name))
+                .map(made -> definition.canonical(made.setting().value()));
+        boolean isSet = cluster.settings().stream().anyMatch(one -> one.name().equals(name));
+        return Stream.concat(written, isSet ? Stream.empty() : Stream.of(definition.defaultValue()))
+                .mapToLong(SettingText::durationNanos)
+                .min()
+                .orElseThrow();
     }
 
     /** Notes that a virtual cluster which begins behind its cluster does not stay there. */
