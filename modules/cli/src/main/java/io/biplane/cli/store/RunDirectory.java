@@ -7,6 +7,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -120,6 +121,11 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
         Path last = folder.resolve("latest");
         if (Files.exists(last.resolve(SCENARIO))) {
             return folder + " is no run's folder, but holds such: name " + last;
+        }
+        if (PastRun.isIn(folder) && Files.exists(folder.resolve(SCENARIO))) {
+            return "the run of " + folder
+                    + " has results, but its replay.txt is missing or damaged; make the run again: biplane run "
+                    + ShellWord.of(folder.resolve(SCENARIO));
         }
         return Files.exists(folder.resolve(SCENARIO))
                 ? "the run of " + folder + " crashed and has no results; 'biplane explain " + folder

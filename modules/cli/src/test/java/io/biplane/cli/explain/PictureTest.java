@@ -164,8 +164,14 @@ class PictureTest {
         Session json = session(losing);
         assertThat(json.run("explain", run, "--format", "json")).isZero();
         assertThat(json.out()).contains("\"operations\"", "\"picture\"");
-        // As when its process was ended before the reports were written.
         Files.delete(Path.of(run, "replay.txt"));
+        Session lacking = session(losing);
+        assertThat(lacking.run("replay", run)).isEqualTo(2);
+        assertThat(lacking.err())
+                .contains("its replay.txt is missing or damaged", "biplane run ")
+                .doesNotContain("crashed");
+        // As when its process was ended before the reports were written.
+        Files.delete(Path.of(run, "results.json"));
         assertThat(session(losing).run("explain", run)).isZero();
         Session operation = session(losing);
         assertThat(operation.run("explain", run, "--op", "1")).isEqualTo(2);

@@ -474,7 +474,7 @@ final class VerbExecutor {
         Verb verb = firing.step().verb();
         firing.progress().began(verb.label(firing.sides()), firing.machines(world));
         if (firing.sides().stream().anyMatch(List::isEmpty)) {
-            firing.missed(StepOutcome.Ending.NOBODY, "nobody is left for one of its sides");
+            firing.missed(StepOutcome.Ending.NOBODY, "one of its sides has no node");
             firing.progress().complete();
             return;
         }

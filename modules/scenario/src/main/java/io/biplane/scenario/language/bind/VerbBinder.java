@@ -217,6 +217,18 @@ final class VerbBinder {
         });
     }
 
+    /** Reports tell what is lost, which is no more than all cores but one. */
+    private Verb loseCores(Fields fields) {
+        MachineFault.LoseCores written =
+                new MachineFault.LoseCores(nodes(fields), fields.value(MachineFaultKeys.CORES));
+        int most = known.clusters().mayBeTouchedBy(written).stream()
+                .flatMap(cluster -> known.clusters().spec(cluster).stream())
+                .mapToInt(cluster -> Math.max(1, cluster.cores() - 1))
+                .max()
+                .orElse(written.cores());
+        return new MachineFault.LoseCores(written.nodes(), Math.min(written.cores(), most));
+    }
+
     private Verb partition(Fields fields) {
         int failuresBefore = known.context().failures();
         List<List<Target>> sides = fields.value(VerbKeys.BETWEEN).stream()
@@ -292,10 +304,7 @@ final class VerbBinder {
                 MachineFaultKeys.SLOW_CPU,
                 fields -> new MachineFault.SlowCpu(
                         nodes(fields), fields.value(MachineFaultKeys.FACTOR)));
-        add(
-                MachineFaultKeys.LOSE_CORES,
-                fields -> new MachineFault.LoseCores(
-                        nodes(fields), fields.value(MachineFaultKeys.CORES)));
+        add(MachineFaultKeys.LOSE_CORES, this::loseCores);
         add(
                 MachineFaultKeys.HEAP_PRESSURE,
                 fields -> new MachineFault.HeapPressure(
