@@ -2,8 +2,8 @@
 scenario: a network loses packets
 description: >-
   Connections send lost packets again, so that loss shows as latency and not as errors: a round trip more when other data
-  follows, else TCP's least timeout of 200 ms. First the network as it is, whole or with one packet in fifty lost, then a
-  link of the leaseholder that loses one in twenty.
+  follows, else TCP's least timeout of 200 ms. First the network as it is, whole or with three packets in a hundred lost,
+  then a link of the leaseholder that loses one in twenty.
 
 clusters:
   east:
@@ -23,14 +23,14 @@ timeline:
 
 horizon: 35s
 
-compare: { network.loss: ["0%", "2%"] }
+compare: { network.loss: ["0%", "3%"] }
 
 lockstep: true
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall: { kv.errors: 0 }
-  before with loss=2%: { kv.p99: at least 10ms }
+  before with loss=3%: { kv.p99: at least 10ms }
   during lossy: { kv.p99: < 500ms, kv.max: < 3s }
   as_written:
     before with loss=0%: { kv.p99: < 10ms }
