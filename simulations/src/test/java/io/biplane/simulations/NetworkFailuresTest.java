@@ -192,6 +192,39 @@ class NetworkFailuresTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void a_connection_waits_behind_a_packet_that_was_overtaken(
+            Chaos chaos, Load load, SimClock clock) {
+        Duration before = clock.now();
+        chaos.inject(
+                "slow_network: { from: leaseholder(main.kv), reorder: 5%, reorder_by: 100ms }");
+        clock.run("2s");
+        assertThat(load.since(before).slowest())
+                .isBetween(Duration.ofMillis(100), Duration.ofSeconds(2));
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "load.kv.value_size=8KiB")
+    void packets_that_come_twice_take_room_and_do_nothing_twice(
+            Chaos chaos, Load load, SimClock clock) {
+        chaos.inject(
+                "slow_network: { from: follower(main.kv), bandwidth: 128KiB/s, duplicate: 100% }");
+        clock.await(() -> load.slowest().toMillis() > 500).within("5s");
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
+    void damage_that_a_checksum_misses_ends_a_connection_and_another_is_made(
+            Cluster cluster, Chaos chaos, Load load, SimClock clock) {
+        Fault damage = chaos.inject(
+                "slow_network: { from: leaseholder(main.kv), corrupt: 4%, undetected: 50% }");
+        clock.await(() -> cluster.count("fault.network.damage_found") > 0).within("5s");
+        damage.heal();
+        Duration healed = clock.now();
+        clock.await(() -> load.since(healed).acknowledged() > 0).within("10s");
+    }
+
+    @BiplaneTest(seeds = 1)
     @Scenario(set = "load.kv.value_size=8KiB")
     void large_rows_queue_up_at_a_narrow_link(Chaos chaos, Load load, SimClock clock) {
         Fault narrow =

@@ -198,10 +198,14 @@ final class RareDecisions {
                         || scenario.timeline().stream()
                                 .anyMatch(
                                         step -> step.verb() instanceof NetworkFault.SlowNetwork slow
-                                                && slow.burstNanos() == 0
-                                                && slow.lossFraction() > 0
-                                                && slow.lossFraction() < 1);
+                                                && drawsLosses(slow));
         };
+    }
+
+    private static boolean drawsLosses(NetworkFault.SlowNetwork slow) {
+        return slow.spoiledFraction() < 1
+                && (slow.noise().corruptFraction() > 0
+                        || slow.burstNanos() == 0 && slow.lossFraction() > 0);
     }
 
     private Tree with(List<DrawOverride> kept) {

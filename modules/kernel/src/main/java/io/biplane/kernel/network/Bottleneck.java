@@ -42,9 +42,13 @@ final class Bottleneck {
         this.onward = onward;
     }
 
+    boolean narrows(Link link) {
+        return isNarrow.test(link.from().name(), link.to().name());
+    }
+
     /** Puts a packet in line; false when its link is not narrow. */
     boolean takes(Link link, Packet packet) {
-        if (!isNarrow.test(link.from().name(), link.to().name())) {
+        if (!narrows(link)) {
             return false;
         }
         ArrayDeque<Waiting> line = lines.computeIfAbsent(link, any -> new ArrayDeque<>());
@@ -52,7 +56,7 @@ final class Bottleneck {
             loop.cancel(line.pollLast());
         }
         long beginsAtNanos = line.isEmpty() ? loop.nowNanos() : line.peekLast().passedAtNanos;
-        long takesNanos = (long) (packet.bytes() * 1e9 / bytesPerSecond);
+        long takesNanos = (long) ((packet.bytes() + packet.copiedBytes) * 1e9 / bytesPerSecond);
         Waiting waiting = new Waiting(line, packet, beginsAtNanos + takesNanos);
         line.add(waiting);
         loop.at(waiting.passedAtNanos, waiting);

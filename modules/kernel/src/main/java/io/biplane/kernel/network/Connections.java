@@ -80,7 +80,9 @@ final class Connections {
     }
 
     private void refuse(Peer from, Peer target, WireMessage reason) {
-        network.sendBack(new Packet.Refusal(network, target, from, carried(reason)));
+        Packet refusal = new Packet.Refusal(network, target, from, carried(reason));
+        network.counters().refused();
+        network.send(refusal);
     }
 
     private WireMessage carried(WireMessage message) {
@@ -127,6 +129,22 @@ final class Connections {
             from.endpoint().dialed(to.endpoint(), false);
             to.endpoint().dialed(from.endpoint(), false);
         }
+    }
+
+    /** What {@code receiver} cannot read ends its connection, also one that began with it. */
+    void damaged(Peer from, Peer receiver) {
+        if (!reach(from, receiver)) {
+            return;
+        }
+        open(from, receiver);
+        network.loop()
+                .trace()
+                .fault(
+                        network.loop().nowNanos(),
+                        receiver.hostName(),
+                        "network.damage_found",
+                        from.hostName());
+        close(receiver, from);
     }
 
     /** One of the two ends it; the other hears of that over the network, if it can. */

@@ -109,7 +109,7 @@ final class Link {
         return Rules.isAcross(left, right, from.name(), to.name());
     }
 
-    private boolean isPerSession() {
+    boolean isPerSession() {
         return from.hasConnectionPerSession() || to.hasConnectionPerSession();
     }
 
@@ -261,6 +261,17 @@ final class Link {
         return leaves + spec.latency().draw(random) + extraNanos;
     }
 
+    /** So many segments of a message travel twice; the receiver drops the copies. */
+    void copied(Packet packet, int segments) {
+        packet.copiedBytes =
+                (int) ((long) packet.bytes() * segments / TcpSender.segments(packet.bytes()));
+        network.counters().duplicated(segments);
+        if (spec.bytesPerSecond() > 0) {
+            sendingUntilNanos = Math.max(network.loop().nowNanos(), sendingUntilNanos)
+                    + StrictMath.round(packet.copiedBytes * 1e9 / spec.bytesPerSecond());
+        }
+    }
+
     /** All of a message is on its way. */
     void schedule(TcpSender over, Packet packet, TcpSender.Passage passage, long arrivesAtNanos) {
         if (packet instanceof Packet.Lost reset
@@ -318,7 +329,8 @@ final class Link {
     private void travel(Packet packet, long arrival) {
         EventLoop loop = network.loop();
         long cause = loop.causes().now();
-        trace(packet, "pass", arrival, traceWord);
+        String verdict = packet.copiedBytes > 0 ? TraceEvent.PacketVerdict.DUPLICATED : "pass";
+        trace(packet, verdict, arrival, traceWord);
         loop.at(arrival, packet);
         loop.causes().now(cause);
     }

@@ -207,6 +207,11 @@ public final class Network {
                 name, new Bottleneck(loop, isNarrow, bytesPerSecond, this::passedBottleneck));
     }
 
+    /** Has segments arrive twice. */
+    public ActiveRule duplicate(String name, Rule.Copies copies) {
+        return rules.duplicate(name, copies);
+    }
+
     private void passedBottleneck(Bottleneck passed, Packet packet) {
         Link link = link(packet.from.endpoint(), packet.to);
         if (!rules.queue(link, packet, Optional.of(passed))) {
@@ -346,11 +351,6 @@ public final class Network {
         return connections;
     }
 
-    void sendBack(Packet.Refusal refusal) {
-        counters.refused();
-        sendFrom(refusal.from.endpoint(), refusal);
-    }
-
     void refuse(Packet refused) {
         if (refused.from.isAlive()) {
             String host = refused.to.name();
@@ -387,10 +387,7 @@ public final class Network {
     void damaged(Packet packet) {
         framing.damage(packet::destination, packet.message(), streams.stream("network.damage"));
         counters.corrupt();
-        Peer receiver = packet.to.processOrNull();
-        if (receiver != null) {
-            connections.close(receiver, packet.from);
-        }
+        packet.to.process().ifPresent(receiver -> connections.damaged(packet.from, receiver));
     }
 
     /** Ends the connection that a process has with {@code other}. */
@@ -416,6 +413,7 @@ public final class Network {
     private void sendFrom(Endpoint from, Packet packet) {
         Link link = link(from, packet.to);
         counters.sent(packet.bytes());
+        rules.copy(link, packet);
         // A reset waits behind nothing.
         if (packet instanceof Packet.Lost || !rules.queue(link, packet, Optional.empty())) {
             depart(link, packet);
@@ -437,7 +435,8 @@ public final class Network {
         boolean inOrder = isStream || judgement.isInOrder();
         TcpSender.Passage passage =
                 new TcpSender.Passage(judgement.delayNanos(), inOrder, judgement.reason());
-        if (isStream && (judgement.isDrop() || judgement.isCorrupt())) {
+        boolean isFound = judgement.isCorrupt() && (isStream || link.isPerSession());
+        if (isFound || isStream && judgement.isDrop()) {
             link.tcp(packet).send(packet, passage, Attempt.LOST);
             return;
         }

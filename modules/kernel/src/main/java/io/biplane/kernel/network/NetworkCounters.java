@@ -8,7 +8,8 @@ public final class NetworkCounters {
         BYTES,
         DROPPED,
         REFUSED,
-        CORRUPT
+        CORRUPT,
+        DUPLICATED
     }
 
     /** By {@link Count}. */
@@ -31,6 +32,15 @@ public final class NetworkCounters {
 
     void corrupt() {
         counts[Count.CORRUPT.ordinal()]++;
+    }
+
+    void duplicated(int segments) {
+        counts[Count.DUPLICATED.ordinal()] += segments;
+    }
+
+    /** Segments that were sent twice; TCP drops the copies. */
+    public long duplicatedSegments() {
+        return counts[Count.DUPLICATED.ordinal()];
     }
 
     /** Packets sent, dropped ones included. */

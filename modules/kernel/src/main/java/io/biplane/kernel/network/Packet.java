@@ -28,6 +28,8 @@ public abstract class Packet extends SimEvent {
     final Endpoint to;
     /** Size on the wire; negative until somebody asks. */
     private int bytes = -1;
+    /** What the copies of its segments take of a link; 0 when none arrives twice. */
+    int copiedBytes;
 
     Packet(Network network, Peer from, Endpoint to) {
         this.network = network;

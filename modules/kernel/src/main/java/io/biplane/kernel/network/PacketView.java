@@ -11,4 +11,14 @@ package io.biplane.kernel.network;
  * @param atNanos virtual instant of sending
  */
 public record PacketView(
-        String from, String to, String service, Object message, int bytes, long atNanos) {}
+        String from, String to, String service, Object message, int bytes, long atNanos) {
+    /** In how many segments TCP sends it. */
+    public int segments() {
+        return TcpSender.segments(bytes);
+    }
+
+    /** Whether it is TCP's own word, which carries no data. */
+    public boolean isReset() {
+        return message instanceof Packet.Lost;
+    }
+}

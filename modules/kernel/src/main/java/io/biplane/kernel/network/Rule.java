@@ -19,4 +19,15 @@ public interface Rule {
         /** Share of packets lost from one host to another, 0 … 1; 1 cuts the link. */
         double share(String from, String to);
     }
+
+    /** Has segments arrive twice. TCP drops the copies, so they cost room on the link alone. */
+    @FunctionalInterface
+    interface Copies {
+        /**
+         * How many segments of a message arrive twice; asked once, as it is sent.
+         *
+         * @param isNarrow whether its link has a limit, so that a copy takes time
+         */
+        int segments(PacketView packet, boolean isNarrow);
+    }
 }

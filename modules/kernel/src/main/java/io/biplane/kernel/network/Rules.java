@@ -21,6 +21,7 @@ final class Rules {
     private final List<ActiveRule> holds = new ArrayList<>();
 
     private final List<Bottleneck> bottlenecks = new ArrayList<>();
+    private final List<Rule.Copies> copiers = new ArrayList<>();
 
     Rules(EventLoop loop) {
         this.loop = loop;
@@ -44,6 +45,29 @@ final class Rules {
             bottleneck.widen();
             bottlenecks.remove(bottleneck);
         });
+    }
+
+    ActiveRule duplicate(String name, Rule.Copies copies) {
+        copiers.add(copies);
+        return begin(name, packet -> PacketVerdict.PASS, Rule.Loss.NONE)
+                .onEnd(() -> copiers.remove(copies));
+    }
+
+    /** Has the segments of a message copied that are to arrive twice. */
+    void copy(Link link, Packet packet) {
+        if (copiers.isEmpty()) {
+            return;
+        }
+        PacketView view = packet.view(link.from().name());
+        boolean isNarrow = link.spec().bytesPerSecond() > 0
+                || bottlenecks.stream().anyMatch(bottleneck -> bottleneck.narrows(link));
+        int segments = 0;
+        for (Rule.Copies copies : copiers) {
+            segments += copies.segments(view, isNarrow);
+        }
+        if (segments > 0) {
+            link.copied(packet, segments);
+        }
     }
 
     /** Puts a packet in line at the next bottleneck of its link; false when there is none. */

@@ -14,7 +14,7 @@ public final class FaultKinds {
             disk.damage disk.damage_found disk.lost_sync disk.move disk.partly_written
             disk.power_loss disk.release disk.stall disk.sync_error disk.sync_latency
             disk.torn_tail disk.wipe host.boot host.exit host.kill host.pause host.power_off
-            host.resume network.forget network.heal network.rule
+            host.resume network.damage_found network.forget network.heal network.rule
             """.strip().split("\\s+"));
 
     private FaultKinds() {}

@@ -36,6 +36,9 @@ public sealed interface TraceEvent {
         /** Instant of what does not happen. */
         public static final long NEVER = -1;
 
+        /** The verdict on a message that passes, and of which some segment arrives twice. */
+        public static final String DUPLICATED = "duplicated";
+
         /** Whether the packet reaches the other host, if that is still up by then. */
         public boolean arrives() {
             return arrivesAtNanos != NEVER;

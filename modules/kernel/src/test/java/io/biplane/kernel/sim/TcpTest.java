@@ -250,6 +250,32 @@ class TcpTest {
     }
 
     @Test
+    void when_segmentsComeTwice_then_messagesComeOnce_andTheCopiesTakeRoom() {
+        throttle(1_000, 9_000);
+        simulation.network().duplicate("twice", (packet, isNarrow) -> packet.segments());
+        List<String> sent = sendAtOnce(3);
+        simulation.runUntil(10 * SECONDS);
+        assertThat(arrived).isEqualTo(sent);
+        assertThat(atMillis).containsExactly(3_105L, 5_105L, 7_105L);
+        assertThat(simulation.network().counters().duplicatedSegments()).isEqualTo(3);
+    }
+
+    /** Else it would be lost, and nobody told. */
+    @Test
+    void when_theFirstMessageOfAConnectionIsDamaged_then_bothEndsAreTold() {
+        simulation
+                .network()
+                .add(
+                        "damage",
+                        packet -> packet.isReset() ? PacketVerdict.PASS : PacketVerdict.CORRUPT);
+        sendAt(1_000, "last of one");
+        sendAt(2_000, "first of the next");
+        simulation.runUntil(3 * SECONDS);
+        assertThat(arrived).isEmpty();
+        assertThat(told).containsExactly("n2@1005", "n1@1010", "n2@2005", "n1@2010");
+    }
+
+    @Test
     void when_oneOfTwoBottlenecksEnds_then_theOtherKeepsTheOrder() {
         throttle(1_000, 2_500);
         throttle(1_000, 5_000);

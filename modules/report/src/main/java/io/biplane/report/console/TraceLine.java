@@ -72,8 +72,12 @@ public final class TraceLine {
         if (event instanceof TraceEvent.PacketVerdict packet) {
             String arrival = packet.arrives()
                     ? Rows.format(
-                            "to %s in %.6fms: ",
-                            packet.to(), (packet.arrivesAtNanos() - packet.atNanos()) / 1e6)
+                            "to %s in %.6fms%s: ",
+                            packet.to(),
+                            (packet.arrivesAtNanos() - packet.atNanos()) / 1e6,
+                            packet.verdict().equals(TraceEvent.PacketVerdict.DUPLICATED)
+                                    ? ", " + packet.verdict()
+                                    : "")
                     : "to " + packet.to() + ", " + packet.verdict() + ": ";
             return arrival + MessageText.of(packet.message());
         }

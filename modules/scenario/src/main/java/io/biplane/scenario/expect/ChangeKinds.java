@@ -27,10 +27,11 @@ public final class ChangeKinds {
 
     /**
      * What a fault may bring about, and need not. A run tells these among its faults, but no step
-     * says that they happen, so a file can ask for them. Damage that is found has
+     * says that they happen, so a file can ask for them. Damage that is found on a disk has
      * {@code disk.ended_process}.
      */
-    public static final List<String> OF_FAULTS = List.of("fault.disk.partly_written");
+    public static final List<String> OF_FAULTS =
+            List.of("fault.disk.partly_written", "fault.network.damage_found");
 
     private ChangeKinds() {}
 }

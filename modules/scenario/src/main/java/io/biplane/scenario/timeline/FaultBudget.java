@@ -65,7 +65,7 @@ public record FaultBudget(
         return verb instanceof NetworkFault.Partition
                 || verb instanceof NetworkFault.OneWay
                 || verb instanceof NetworkFault.HoldPackets
-                || verb instanceof NetworkFault.SlowNetwork slow && slow.lossFraction() >= 1;
+                || verb instanceof NetworkFault.SlowNetwork slow && slow.spoiledFraction() >= 1;
     }
 
     /**

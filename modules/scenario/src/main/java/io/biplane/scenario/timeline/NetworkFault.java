@@ -187,7 +187,8 @@ public sealed interface NetworkFault extends Verb {
             Latency extra,
             double lossFraction,
             long burstNanos,
-            long bytesPerSecond)
+            long bytesPerSecond,
+            LinkNoise noise)
             implements NetworkFault {
         public static final VerbFacts FACTS =
                 new VerbFacts("slow_network", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
@@ -207,13 +208,25 @@ public sealed interface NetworkFault extends Verb {
             return List.of(from, to);
         }
 
+        /** Share of packets that does not arrive whole, 0 … 1. */
+        public double spoiledFraction() {
+            return noise.corruptFraction() == 0
+                    ? lossFraction
+                    : 1 - (1 - lossFraction) * (1 - noise.corruptFraction());
+        }
+
         @Override
         public String label(List<List<String>> names) {
             String slower = extra.isZero() ? "" : " by " + Amounts.latency(extra);
             String lossy = lossFraction == 0 ? "" : " with loss " + Amounts.share(lossFraction);
             String bursts = burstNanos == 0 ? "" : " in bursts of " + Amounts.duration(burstNanos);
             String narrow = bytesPerSecond == 0 ? "" : " at " + Amounts.bandwidth(bytesPerSecond);
-            return NetworkFault.super.label(names) + slower + lossy + bursts + narrow;
+            return NetworkFault.super.label(names)
+                    + slower
+                    + lossy
+                    + bursts
+                    + narrow
+                    + noise.label();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.biplane.kernel.sim.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** A fault that was begun: since when it is in force, and the handle that ends exactly it. */
 public final class Fault {
@@ -19,6 +20,7 @@ public final class Fault {
     private int left;
 
     private BooleanSupplier hasActed = () -> true;
+    private LongSupplier copyCount = () -> 0;
 
     Fault(Simulation simulation, String name) {
         this.simulation = simulation;
@@ -60,7 +62,17 @@ public final class Fault {
         return this;
     }
 
-    /** False while a fault that consists in bursts or in collections alone has had none. */
+    Fault copies(LongSupplier count) {
+        copyCount = count;
+        return this;
+    }
+
+    /** How many segments it has had sent twice. */
+    public long copyCount() {
+        return copyCount.getAsLong();
+    }
+
+    /** False while a fault that consists in what comes by chance alone has had none of it. */
     public boolean hasActed() {
         return hasActed.getAsBoolean();
     }

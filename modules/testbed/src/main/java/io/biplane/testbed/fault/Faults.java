@@ -187,14 +187,15 @@ public final class Faults {
         return collectors.stream().anyMatch(collector -> collector.isStopping(host));
     }
 
-    /** What goes between two sides, both ways, is late, lost or held up. */
+    /** What goes between two sides, both ways, is late, lost, damaged or held up. */
     public Fault slowNetwork(List<String> one, List<String> other, Impairment impairment) {
         Set<String> left = new TreeSet<>(one);
         Set<String> right = new TreeSet<>(other);
         BiPredicate<String, String> isAcross =
                 (from, to) -> left.contains(from) && right.contains(to)
                         || right.contains(from) && left.contains(to);
-        String name = "slow_network(" + left + "," + right + ")";
+        String sides = "(" + left + "," + right + ")";
+        String name = "slow_network" + sides;
         List<ActiveRule> rules = new ArrayList<>();
         double loss = impairment.lossFraction();
         Optional<Bursts> bursts = impairment.burstNanos() > 0 && loss > 0 && loss < 1
@@ -202,12 +203,7 @@ public final class Faults {
                         new Bursts(simulation, random("bursts"), loss, impairment.burstNanos()))
                 : Optional.empty();
         if (loss > 0) {
-            // The name is in the digest, and Java 19 prints some doubles otherwise than 17.
-            String share = new BigDecimal(loss)
-                    .round(MathContext.DECIMAL32)
-                    .stripTrailingZeros()
-                    .toPlainString();
-            rules.add(network().lose(name + " loss " + share, (from, to) -> {
+            rules.add(network().lose(name + " loss " + text(loss), (from, to) -> {
                 if (!isAcross.test(from, to)) {
                     return 0;
                 }
@@ -222,7 +218,7 @@ public final class Faults {
                             impairment.bytesPerSecond()));
         }
         Latency extra = impairment.extra();
-        if (!extra.isZero() || rules.isEmpty()) {
+        if (!extra.isZero() || rules.isEmpty() && impairment.noise().isNone()) {
             SimRandom random = random("slow_network");
             rules.add(network()
                     .add(
@@ -232,10 +228,26 @@ public final class Faults {
                                     : PacketVerdict.PASS)
                     .onEnd(() -> network().sendDelayedAgain(one, other)));
         }
+        boolean isCertain = rules.size() > (bursts.isPresent() ? 1 : 0);
+        NoisyLinks noisy = new NoisyLinks(impairment.noise(), isAcross);
+        rules.addAll(noisy.begin(network(), sides, this::random));
+        if (impairment.noise().reorders()) {
+            rules.get(rules.size() - 1).onEnd(() -> network().sendDelayedAgain(one, other));
+        }
         return begun("slow_network " + one + " | " + other, rules)
-                .actsOnlyIf(
-                        () -> rules.size() > 1 || bursts.map(Bursts::hasBeenBad).orElse(true))
+                .actsOnlyIf(() -> isCertain
+                        || noisy.hasActed()
+                        || bursts.filter(Bursts::hasBeenBad).isPresent())
+                .copies(noisy::copyCount)
                 .onEnd(() -> bursts.ifPresent(Bursts::end));
+    }
+
+    /** A rule's name is in the digest, and Java 19 prints some doubles otherwise than 17. */
+    static String text(double share) {
+        return new BigDecimal(share)
+                .round(MathContext.DECIMAL32)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     /**

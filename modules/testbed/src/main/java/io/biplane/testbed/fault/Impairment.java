@@ -10,6 +10,7 @@ import io.biplane.base.random.Latency;
  * @param burstNanos mean length of the times in which all are lost, so that the share comes out; 0
  *     when each is lost for itself
  * @param bytesPerSecond what passes from one machine to another; 0 for as much as before
+ * @param noise what TCP makes up for
  */
 public record Impairment(
-        Latency extra, double lossFraction, long burstNanos, long bytesPerSecond) {}
+        Latency extra, double lossFraction, long burstNanos, long bytesPerSecond, Noise noise) {}

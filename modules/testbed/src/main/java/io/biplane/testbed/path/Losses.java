@@ -44,6 +44,9 @@ public final class Losses {
             if (rule.startsWith("hold(")) {
                 return "were held back";
             }
+            if (rule.startsWith("corrupt(")) {
+                return "were damaged";
+            }
             return isOfSlowDial() ? "found no connection, as dials timed out," : "were lost";
         }
     }

@@ -21,7 +21,6 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
-import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
 import io.biplane.testbed.runner.step.LastCore;
@@ -113,19 +112,25 @@ final class FaultVerbs {
 
     void slowNetwork(NetworkFault.SlowNetwork slow, Firing firing) {
         List<List<String>> sides = firing.machines(world);
-        Fault fault = of(firing)
-                .slowNetwork(
-                        sides.get(0),
-                        sides.get(1),
-                        new Impairment(
-                                slow.extra(),
-                                slow.lossFraction(),
-                                slow.burstNanos(),
-                                slow.bytesPerSecond()));
-        beganByChance(
-                firing,
-                fault,
-                "no burst came: give it more time, more 'loss' or a shorter 'burst'");
+        Fault fault =
+                of(firing).slowNetwork(sides.get(0), sides.get(1), Translation.impairment(slow));
+        lasting.atItsEnd(firing, () -> {
+            if (fault.copyCount() > 0) {
+                firing.progress()
+                        .note(firing.demand() + ": packets sent twice: " + fault.copyCount());
+            }
+        });
+        beganByChance(firing, fault, unmet(slow));
+    }
+
+    /** What a step may have waited for in vain. */
+    private static String unmet(NetworkFault.SlowNetwork slow) {
+        if (slow.burstNanos() > 0) {
+            return "no burst came: give it more time, more 'loss' or a shorter 'burst'";
+        }
+        return slow.noise().reorders() || slow.noise().corruptFraction() > 0
+                ? "no packet was reordered or damaged: give it more time or a greater share"
+                : "no copy took room on a narrow link, and TCP drops them: give it a 'bandwidth'";
     }
 
     /** @param otherwise what is said if it has not acted by its end */

@@ -14,6 +14,7 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.RangeRef;
@@ -28,6 +29,8 @@ import io.biplane.testbed.cluster.NodeConfig;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.RangePin;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.fault.Impairment;
+import io.biplane.testbed.fault.Noise;
 import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.ClockError;
 import io.biplane.testbed.result.FaultWindow.Subject;
@@ -107,6 +110,21 @@ public final class Translation {
                         : Optional.empty());
     }
 
+    static Impairment impairment(NetworkFault.SlowNetwork slow) {
+        LinkNoise noise = slow.noise();
+        return new Impairment(
+                slow.extra(),
+                slow.lossFraction(),
+                slow.burstNanos(),
+                slow.bytesPerSecond(),
+                new Noise(
+                        noise.reorderFraction(),
+                        noise.reorderBy(),
+                        noise.duplicateFraction(),
+                        noise.corruptFraction(),
+                        noise.undetectedFraction()));
+    }
+
     static NodeVolume volume(MachineFault.DamageDisk verb) {
         return switch (verb.store()) {
             case RECORDS -> NodeVolume.RECORDS;
@@ -130,10 +148,16 @@ public final class Translation {
         if (verb instanceof NetworkFault.SlowNetwork slow) {
             double sendNanos =
                     slow.bytesPerSecond() == 0 ? 0 : REQUEST_BYTES * 1e9 / slow.bytesPerSecond();
-            return slow.lossFraction() >= 1
+            double lateNanos =
+                    slow.noise().reorderFraction() * slow.noise().reorderBy().meanNanos();
+            double copyNanos = slow.noise().duplicateFraction() * sendNanos;
+            return slow.spoiledFraction() >= 1
                     ? Action.STOPS
                     : slow.extra().meanNanos()
-                            + (long) (slow.lossFraction() * RESEND_NANOS + sendNanos);
+                            + (long) (slow.spoiledFraction() * RESEND_NANOS
+                                    + sendNanos
+                                    + lateNanos
+                                    + copyNanos);
         }
         if (verb instanceof MachineFault.SlowDisk slow) {
             return slow.sync().meanNanos();
@@ -167,7 +191,7 @@ public final class Translation {
         if (verb instanceof MachineFault.OfDisk) {
             return Subject.DISK;
         }
-        if (verb instanceof NetworkFault.SlowNetwork slow && slow.lossFraction() == 0) {
+        if (verb instanceof NetworkFault.SlowNetwork slow && slow.spoiledFraction() == 0) {
             return Subject.LATENCY;
         }
         if (verb instanceof NetworkFault) {

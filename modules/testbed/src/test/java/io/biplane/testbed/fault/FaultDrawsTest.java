@@ -15,7 +15,7 @@ import java.util.List;
 /** What a fault draws while it lasts. Seen to fail with one stream for all faults of a kind. */
 final class FaultDrawsTest {
     private static final Impairment LOSSY =
-            new Impairment(new Latency.Uniform(0, 0), 0.5, 10_000_000, 0);
+            new Impairment(new Latency.Uniform(0, 0), 0.5, 10_000_000, 0, Noise.NONE);
 
     private static List<Decision> drawnByB(boolean isWithA) {
         Decisions drawn = Decisions.recording(name -> name.endsWith(".b"));

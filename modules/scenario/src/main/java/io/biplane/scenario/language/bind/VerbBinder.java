@@ -11,6 +11,7 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -200,7 +201,8 @@ final class VerbBinder {
                         fields.value(VerbKeys.EXTRA),
                         fields.value(VerbKeys.LOSS),
                         burst(fields),
-                        fields.optional(VerbKeys.LINK_BANDWIDTH).orElse(0L)));
+                        fields.optional(VerbKeys.LINK_BANDWIDTH).orElse(0L),
+                        noise(fields)));
         add(
                 VerbKeys.HOLD_PACKETS,
                 fields -> new NetworkFault.HoldPackets(
@@ -273,6 +275,29 @@ final class VerbBinder {
                             "loss: 10%");
         }
         return burstNanos;
+    }
+
+    private LinkNoise noise(Fields fields) {
+        needs(fields, VerbKeys.REORDER_BY, VerbKeys.REORDER, "no packet is reordered");
+        needs(fields, VerbKeys.UNDETECTED, VerbKeys.CORRUPT, "no packet is damaged");
+        return new LinkNoise(
+                fields.value(VerbKeys.REORDER),
+                fields.value(VerbKeys.REORDER_BY),
+                fields.value(VerbKeys.DUPLICATE),
+                fields.value(VerbKeys.CORRUPT),
+                fields.value(VerbKeys.UNDETECTED));
+    }
+
+    /** A share of 0% may be written: it is what a comparison begins with. */
+    private void needs(Fields fields, SchemaKey<?> detail, SchemaKey<?> share, String otherwise) {
+        if (fields.has(detail) && !fields.has(share)) {
+            known.context()
+                    .report(
+                            fields.position(detail),
+                            Problem.Kind.MEANING,
+                            otherwise,
+                            share.name() + ": 5%");
+        }
     }
 
     private void addMachineFaults() {

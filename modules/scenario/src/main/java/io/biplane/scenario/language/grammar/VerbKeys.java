@@ -218,15 +218,43 @@ public final class VerbKeys {
             "bandwidth",
             new Drawable<>(Sizes.BANDWIDTH),
             "What passes each way between two machines.");
+    public static final SchemaKey<Double> REORDER = defaulted(
+            "reorder",
+            new Drawable<>(Quantities.SHARE),
+            "0%",
+            "Share of packets that others overtake; what follows in their connection waits for them.");
+    public static final SchemaKey<Latency> REORDER_BY = defaulted(
+            "reorder_by", new Drawable<>(Quantities.DELAY), "10ms", "How late each of those is.");
+    public static final SchemaKey<Double> DUPLICATE = defaulted(
+            "duplicate",
+            new Drawable<>(Quantities.SHARE),
+            "0%",
+            "Share of packets that arrive twice; a copy takes room on a narrow link, and is dropped.");
+    public static final SchemaKey<Double> CORRUPT = defaulted(
+            "corrupt",
+            new Drawable<>(Quantities.SHARE),
+            "0%",
+            "Share of packets that are damaged, fail their checksum and are sent again.");
+    public static final SchemaKey<Double> UNDETECTED = defaulted(
+            "undetected",
+            new Drawable<>(Quantities.SHARE),
+            "0.0015%",
+            "Share of the damaged packets that a checksum misses, one in 65,536 for its 16 bits. "
+                    + "TLS finds them, and ends the connection of two nodes.");
     public static final VerbShape SLOW_NETWORK = VerbShape.of(
             NetworkFault.SlowNetwork.FACTS,
-            "Makes links slow, lossy or narrow, both ways.",
+            "Makes links slow, lossy or narrow, or has them reorder, duplicate or corrupt packets; both ways.",
             FROM,
             OTHER_SIDE,
             EXTRA,
             LOSS,
             BURST,
-            LINK_BANDWIDTH);
+            LINK_BANDWIDTH,
+            REORDER,
+            REORDER_BY,
+            DUPLICATE,
+            CORRUPT,
+            UNDETECTED);
 
     public static final SchemaKey<String> STEP = optional(
             "step",

@@ -346,8 +346,11 @@ public final class StepEffects {
     private static Optional<String> weakness(Verb verb) {
         if (verb instanceof NetworkFault.SlowNetwork slow) {
             return when(
-                    slow.extra().isZero() && slow.lossFraction() == 0 && slow.bytesPerSecond() == 0,
-                    "it has no 'extra', 'loss' or 'bandwidth'");
+                    slow.extra().isZero()
+                            && slow.lossFraction() == 0
+                            && slow.bytesPerSecond() == 0
+                            && slow.noise().isNone(),
+                    "it has no 'extra', 'loss', 'bandwidth', 'reorder', 'duplicate' or 'corrupt'");
         }
         if (verb instanceof MachineFault.SlowCpu slow) {
             return when(slow.factor() == 1, "its 'factor' is 1");
