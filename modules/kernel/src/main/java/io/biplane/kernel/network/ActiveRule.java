@@ -56,7 +56,12 @@ public final class ActiveRule {
 
     /** Whether nothing that one host sends to another gets through it. */
     public boolean cuts(String from, String to) {
-        return isInForce() && loss.share(from, to) >= 1;
+        return isInForce() && losesAll(from, to);
+    }
+
+    /** Whether it loses all that one host sends to another, or did while it was in force. */
+    public boolean losesAll(String from, String to) {
+        return loss.share(from, to) >= 1;
     }
 
     /** Lets it end at an instant, unless it is ended before; the instant named last counts. */

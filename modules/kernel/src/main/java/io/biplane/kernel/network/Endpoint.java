@@ -48,6 +48,11 @@ public final class Endpoint {
         return process;
     }
 
+    /** Whether its process takes a connection with another machine for standing. */
+    public boolean isConnectedTo(Endpoint other) {
+        return process != null && process.contact(other).isPresent();
+    }
+
     /** Whether delays keep this machine from making the connection that it lacks with another. */
     public boolean cannotDial(Endpoint other) {
         return slowDials.get(other.index);

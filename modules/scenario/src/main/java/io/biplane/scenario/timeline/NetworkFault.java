@@ -30,6 +30,11 @@ public sealed interface NetworkFault extends Verb {
                 && sides().get(0).toString().equals(sides().get(1).toString());
     }
 
+    /** Whether nothing passes the links that it is on, for as long as it lasts. */
+    default boolean cutsItsLinks() {
+        return this instanceof SlowNetwork slow ? slow.spoiledFraction() >= 1 : outlivesProcess();
+    }
+
     /**
      * {@code partition}: no packet passes between any two of the sides.
      *

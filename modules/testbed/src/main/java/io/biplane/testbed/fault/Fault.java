@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -21,6 +22,7 @@ public final class Fault {
 
     private BooleanSupplier hasActed = () -> true;
     private LongSupplier copyCount = () -> 0;
+    private BiPredicate<String, String> links = (from, to) -> false;
 
     Fault(Simulation simulation, String name) {
         this.simulation = simulation;
@@ -60,6 +62,16 @@ public final class Fault {
     Fault actsOnlyIf(BooleanSupplier hasHappened) {
         hasActed = hasHappened;
         return this;
+    }
+
+    Fault on(BiPredicate<String, String> ownLinks) {
+        links = ownLinks;
+        return this;
+    }
+
+    /** Whether it is, or was, on the link from one machine to another. */
+    public boolean isOn(String from, String to) {
+        return links.test(from, to);
     }
 
     Fault copies(LongSupplier count) {

@@ -238,6 +238,7 @@ public final class Faults {
                 .actsOnlyIf(() -> isCertain
                         || noisy.hasActed()
                         || bursts.filter(Bursts::hasBeenBad).isPresent())
+                .on(isAcross)
                 .copies(noisy::copyCount)
                 .onEnd(() -> bursts.ifPresent(Bursts::end));
     }
@@ -277,7 +278,8 @@ public final class Faults {
     }
 
     private Fault begun(String name, List<ActiveRule> rules) {
-        Fault fault = new Fault(simulation, name);
+        Fault fault = new Fault(simulation, name)
+                .on((from, to) -> rules.stream().anyMatch(rule -> rule.losesAll(from, to)));
         for (ActiveRule rule : rules) {
             rule.onEnd(fault::ruleEnded);
             fault.consistsOf(rule::end);

@@ -5,6 +5,7 @@ import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.Damage;
 import io.biplane.kernel.disk.SimDisk;
 import io.biplane.kernel.fault.HostFault;
+import io.biplane.kernel.network.Network;
 import io.biplane.kvserver.store.Store;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ClientFault;
@@ -23,6 +24,7 @@ import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.runner.VerbExecutor.Firing;
 import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.testbed.runner.step.CutLinks;
 import io.biplane.testbed.runner.step.LastCore;
 import io.biplane.testbed.runner.step.StepEffects;
 
@@ -53,6 +55,7 @@ final class FaultVerbs {
     private final Function<RangeRef, Optional<PlacedRange>> ranges;
 
     private final World world;
+    private final CutLinks cuts;
 
     FaultVerbs(
             Faults faults,
@@ -63,6 +66,10 @@ final class FaultVerbs {
         this.lasting = lasting;
         this.ranges = ranges;
         this.world = world;
+        this.cuts = new CutLinks(
+                world.clusters(),
+                nodes -> world.loads().hostsOf(nodes),
+                world.simulation()::nowNanos);
     }
 
     void addTo(VerbTable table) {
@@ -98,16 +105,16 @@ final class FaultVerbs {
     }
 
     void partition(NetworkFault.Partition verb, Firing firing) {
-        lasting.began(firing, of(firing).partition(firing.machines(world)));
+        onLinks(firing, of(firing).partition(firing.machines(world)));
     }
 
     void oneWay(NetworkFault.OneWay verb, Firing firing) {
         List<List<String>> sides = firing.machines(world);
-        lasting.began(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
+        onLinks(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
     }
 
     void isolate(NetworkFault.Isolate verb, Firing firing) {
-        lasting.began(firing, of(firing).isolate(firing.machines(world).get(0)));
+        onLinks(firing, of(firing).isolate(firing.machines(world).get(0)));
     }
 
     void slowNetwork(NetworkFault.SlowNetwork slow, Firing firing) {
@@ -120,7 +127,27 @@ final class FaultVerbs {
                         .note(firing.demand() + ": packets sent twice: " + fault.copyCount());
             }
         });
+        judgeCuts(firing, fault);
         beganByChance(firing, fault, unmet(slow));
+    }
+
+    private void onLinks(Firing firing, Fault fault) {
+        judgeCuts(firing, fault);
+        lasting.began(firing, fault);
+    }
+
+    /** Nobody feels a fault that comes and goes while its links are cut. */
+    private void judgeCuts(Firing firing, Fault fault) {
+        NetworkFault verb = (NetworkFault) firing.step().verb();
+        CutLinks.Watched watched = cuts.watch(firing.step().id(), fault, verb.cutsItsLinks());
+        lasting.atItsEnd(firing, () -> {
+            List<String> steps = watched.hiddenBy();
+            if (!steps.isEmpty()) {
+                firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        "its links were cut all the time, by step " + String.join(" and ", steps));
+            }
+        });
     }
 
     /** What a step may have waited for in vain. */
@@ -145,7 +172,7 @@ final class FaultVerbs {
 
     void holdPackets(NetworkFault.HoldPackets verb, Firing firing) {
         List<List<String>> sides = firing.machines(world);
-        lasting.began(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
+        onLinks(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
     }
 
     void dropConnections(NetworkFault.DropConnections verb, Firing firing) {
@@ -164,8 +191,17 @@ final class FaultVerbs {
                 world.clusters().machines().stream().map(SimNode::name).toList();
         return from.stream()
                 .anyMatch(host -> nodes.contains(host)
-                        ? to.stream().anyMatch(nodes::contains)
+                        ? to.stream()
+                                .filter(nodes::contains)
+                                .anyMatch(peer -> !hasGivenUp(host, peer))
                         : world.loads().isConnected(host, to));
+    }
+
+    /** Whether a node has ended its connection over a cut that lasts, and can make no other. */
+    private boolean hasGivenUp(String node, String peer) {
+        Network network = world.simulation().network();
+        return (cuts.isCut(node, peer) || cuts.isCut(peer, node))
+                && !network.endpoint(node).isConnectedTo(network.endpoint(peer));
     }
 
     void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
@@ -191,7 +227,7 @@ final class FaultVerbs {
                 .forEach(target -> firing.missed(
                         StepOutcome.Ending.IN_PART,
                         target + " is in no ring: too few nodes of its cluster are named"));
-        lasting.began(firing, of(firing).partitionRings(rings));
+        onLinks(firing, of(firing).partitionRings(rings));
     }
 
     void pressHeap(MachineFault.HeapPressure verb, Firing firing) {

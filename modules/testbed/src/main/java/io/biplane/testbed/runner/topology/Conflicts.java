@@ -5,6 +5,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -15,17 +16,22 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds faults that another step keeps from showing: of a node that is down, or of a disk that has
- * one already. Only what is certain counts: nodes by name or place, at fixed times.
+ * Finds faults that another step keeps from showing: of a node that is down, of links that are cut,
+ * or of a disk that has one already. Only what is certain counts: nodes by name or place, at
+ * {@link FixedTimes} or behind what nothing ends.
  */
 public final class Conflicts {
     private static final String ELSEWHERE = ", or name another node";
+
+    /** The last instant of a step that has no end. */
+    private static final long EVER_NANOS = Long.MAX_VALUE - 1;
 
     private final Scenario scenario;
     private final List<TimelineStep> steps;
@@ -46,6 +52,7 @@ public final class Conflicts {
             for (int j = 0; j < steps.size(); j++) {
                 if (i != j && isMeanwhile(steps.get(j), steps.get(i), j < i)) {
                     note(steps.get(i), steps.get(j), notes);
+                    noteCut(steps.get(i), steps.get(j), notes);
                 }
             }
         }
@@ -54,47 +61,53 @@ public final class Conflicts {
 
     /** Whether a step's effect is certainly there when another one fires. */
     private boolean isMeanwhile(TimelineStep earlier, TimelineStep step, boolean isWrittenFirst) {
-        if (!(earlier.trigger() instanceof StepTrigger.At began)
-                || !(step.trigger() instanceof StepTrigger.At at)
-                || began.atNanos() == at.atNanos() && !isWrittenFirst) {
-            return false;
+        Optional<Long> began = FixedTimes.firesAt(scenario, earlier);
+        Optional<Long> at = FixedTimes.firesAt(scenario, step);
+        boolean waits = FixedTimes.waitsFor(scenario, step, earlier);
+        if (began.isEmpty() || at.isEmpty()) {
+            return waits && lasts(scenario, earlier, began.orElse(0L), EVER_NANOS);
         }
-        return lastsAt(scenario, earlier, at.atNanos());
+        // Of two that fire at one instant, one that waits for a third may be the later.
+        boolean isFirst = waits || isWrittenFirst && earlier.trigger() instanceof StepTrigger.At;
+        return (isFirst || !began.equals(at)) && lastsAt(scenario, earlier, at.get());
     }
 
     /** Whether a step has certainly begun by an instant, and nothing has ended it. */
     static boolean lastsAt(Scenario scenario, TimelineStep step, long atNanos) {
-        if (!(step.trigger() instanceof StepTrigger.At began)
-                || began.atNanos() > atNanos
-                || atNanos >= endNanos(step)) {
-            return false;
-        }
+        return FixedTimes.firesAt(scenario, step)
+                .filter(began -> began <= atNanos && lasts(scenario, step, began, atNanos))
+                .isPresent();
+    }
+
+    /** Whether nothing ends a step by an instant, if it begins at another or later. */
+    private static boolean lasts(
+            Scenario scenario, TimelineStep step, long beganNanos, long atNanos) {
         FaultBudget budget = scenario.budget();
         boolean mayWait = budget.isRecoverable() || budget.unavailableMax().isPresent();
         return !mayWait
+                && atNanos < endNanos(step, beganNanos)
                 && budget.quiet().stream()
-                        .noneMatch(quiet -> quiet.fromNanos() <= atNanos
-                                && quiet.untilNanos() > began.atNanos())
+                        .noneMatch(quiet ->
+                                quiet.fromNanos() <= atNanos && quiet.untilNanos() > beganNanos)
                 && scenario.timeline().stream()
-                        .noneMatch(other -> other != step && mayBringBack(other, step, atNanos))
+                        .filter(other -> other != step && mayBringBack(other, step))
+                        .allMatch(other -> FixedTimes.firesAt(scenario, other)
+                                .map(at -> endNanos(other, at))
+                                .filter(end -> end > atNanos || end <= beganNanos)
+                                .isPresent())
                 && scenario.timeline().stream()
                         .filter(Conflicts::mayEndOthers)
-                        .allMatch(other -> other.trigger() instanceof StepTrigger.At at
-                                && (at.atNanos() < began.atNanos() && isOverAtOnce(other.verb())
-                                        || at.atNanos() > atNanos));
+                        .allMatch(other -> FixedTimes.firesAt(scenario, other)
+                                .filter(at -> at < beganNanos && isOverAtOnce(other.verb())
+                                        || at > atNanos)
+                                .isPresent());
     }
 
     /** A step that ends a process for a time starts the next, whatever was done to the last. */
-    private static boolean mayBringBack(TimelineStep other, TimelineStep step, long byNanos) {
+    private static boolean mayBringBack(TimelineStep other, TimelineStep step) {
         Effect effect = other.verb().effect();
-        if (other.forNanos().isEmpty()
-                || effect != Effect.ENDS && effect != Effect.DRAINS_AND_ENDS) {
-            return false;
-        }
-        boolean isInTime = !(other.trigger() instanceof StepTrigger.At)
-                || endNanos(other) <= byNanos
-                        && endNanos(other) > ((StepTrigger.At) step.trigger()).atNanos();
-        return isInTime
+        return other.forNanos().isPresent()
+                && (effect == Effect.ENDS || effect == Effect.DRAINS_AND_ENDS)
                 && !step.verb().outlivesProcess()
                 && targets(other)
                         .anyMatch(one -> targets(step).anyMatch(its -> mayBeSame(one, its)));
@@ -148,8 +161,7 @@ public final class Conflicts {
             boolean isMet = verb.sides().size() == 1 ? !idle.isEmpty() : idle.size() == side.size();
             if (isMet && verb.facts().fault() && verb.effect() == Effect.NONE) {
                 String nodes = String.join(", ", met);
-                String since = " since step '" + earlier.id() + "' at "
-                        + DurationText.print(((StepTrigger.At) earlier.trigger()).atNanos());
+                String since = since(earlier);
                 String back = met.size() == 1 ? ", until it is back" : ", until they are back";
                 String until = mayBeMetLater(step, earlier) ? back : "";
                 notes.add(new Note(
@@ -168,10 +180,33 @@ public final class Conflicts {
     }
 
     /** How a fault gets out of the time of an earlier one. */
-    private static String apart(TimelineStep earlier) {
-        return earlier.forNanos().isPresent()
+    private String apart(TimelineStep earlier) {
+        return endNanos(earlier) < Long.MAX_VALUE
                 ? "let it begin at " + DurationText.print(endNanos(earlier)) + " or later"
                 : "end that step sooner with a 'for'";
+    }
+
+    /** A fault that outlasts a cut is felt then; forgotten connections are, too. */
+    private void noteCut(TimelineStep step, TimelineStep earlier, List<Note> notes) {
+        if (!(step.verb() instanceof NetworkFault fault && fault.outlivesProcess())
+                || !(earlier.verb() instanceof NetworkFault cut)
+                || !lastsAt(scenario, earlier, endNanos(step) - 1)) {
+            return;
+        }
+        Target all = new Target.Group("", Target.GroupKind.ALL_NODES, step.position());
+        if (new NamedLinks(nodes(all).toList(), this::nodes).hides(cut, fault)) {
+            notes.add(new Note(
+                    step.position(),
+                    "this does nothing: its links are cut" + since(earlier) + "; "
+                            + apart(earlier)));
+        }
+    }
+
+    private String since(TimelineStep earlier) {
+        return " since step '" + earlier.id() + "'"
+                + FixedTimes.firesAt(scenario, earlier)
+                        .map(at -> " at " + DurationText.print(at))
+                        .orElse("");
     }
 
     /** Whether a node that an earlier step took down may be back while a fault lasts. */
@@ -181,10 +216,16 @@ public final class Conflicts {
                         || steps.stream().anyMatch(Conflicts::mayEndOthers));
     }
 
-    /** Of a step at a fixed time that nothing else ends. */
-    private static long endNanos(TimelineStep step) {
+    /** Of a step that nothing else ends; {@code Long.MAX_VALUE} also when its time is not known. */
+    private long endNanos(TimelineStep step) {
+        return FixedTimes.firesAt(scenario, step)
+                .map(at -> endNanos(step, at))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static long endNanos(TimelineStep step, long beganNanos) {
         return step.forNanos().isPresent()
-                ? ((StepTrigger.At) step.trigger()).atNanos() + step.forNanos().getAsLong()
+                ? beganNanos + step.forNanos().getAsLong()
                 : Long.MAX_VALUE;
     }
 

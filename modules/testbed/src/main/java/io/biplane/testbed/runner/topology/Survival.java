@@ -96,12 +96,10 @@ public final class Survival {
     /** Nodes that are gone when the step has fired, by it and by those whose time is certain. */
     private Set<NodeId> lostWith(ClusterSpec spec, TimelineStep step) {
         Set<NodeId> lost = new TreeSet<>(nodesLost(spec, step));
-        if (step.trigger() instanceof StepTrigger.At at) {
-            scenario.timeline().stream()
-                    .filter(other ->
-                            other != step && Conflicts.lastsAt(scenario, other, at.atNanos()))
-                    .forEach(other -> lost.addAll(nodesLost(spec, other)));
-        }
+        FixedTimes.firesAt(scenario, step)
+                .ifPresent(at -> scenario.timeline().stream()
+                        .filter(other -> other != step && Conflicts.lastsAt(scenario, other, at))
+                        .forEach(other -> lost.addAll(nodesLost(spec, other))));
         return lost;
     }
 
