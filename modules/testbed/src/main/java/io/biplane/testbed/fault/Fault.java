@@ -13,6 +13,7 @@ public final class Fault {
     private final Simulation simulation;
     private final String name;
     private final long sinceNanos;
+    private final BiPredicate<String, String> links;
     /** What ends each rule it consists of. */
     private final List<Runnable> ends = new ArrayList<>();
 
@@ -22,9 +23,15 @@ public final class Fault {
 
     private BooleanSupplier hasActed = () -> true;
     private LongSupplier copyCount = () -> 0;
-    private BiPredicate<String, String> links = (from, to) -> false;
 
+    /** One of machines, and of no link. */
     Fault(Simulation simulation, String name) {
+        this(simulation, name, (from, to) -> false);
+    }
+
+    /** @param links whether it is on the link from one machine to another */
+    Fault(Simulation simulation, String name, BiPredicate<String, String> links) {
+        this.links = links;
         this.simulation = simulation;
         this.name = name;
         this.sinceNanos = simulation.nowNanos();
@@ -61,11 +68,6 @@ public final class Fault {
     /** It does nothing until something happens by chance. */
     Fault actsOnlyIf(BooleanSupplier hasHappened) {
         hasActed = hasHappened;
-        return this;
-    }
-
-    Fault on(BiPredicate<String, String> ownLinks) {
-        links = ownLinks;
         return this;
     }
 

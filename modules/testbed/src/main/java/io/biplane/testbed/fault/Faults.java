@@ -234,11 +234,10 @@ public final class Faults {
         if (impairment.noise().reorders()) {
             rules.get(rules.size() - 1).onEnd(() -> network().sendDelayedAgain(one, other));
         }
-        return begun("slow_network " + one + " | " + other, rules)
+        return begun("slow_network " + one + " | " + other, rules, isAcross)
                 .actsOnlyIf(() -> isCertain
                         || noisy.hasActed()
                         || bursts.filter(Bursts::hasBeenBad).isPresent())
-                .on(isAcross)
                 .copies(noisy::copyCount)
                 .onEnd(() -> bursts.ifPresent(Bursts::end));
     }
@@ -278,8 +277,14 @@ public final class Faults {
     }
 
     private Fault begun(String name, List<ActiveRule> rules) {
-        Fault fault = new Fault(simulation, name)
-                .on((from, to) -> rules.stream().anyMatch(rule -> rule.losesAll(from, to)));
+        return begun(
+                name,
+                rules,
+                (from, to) -> rules.stream().anyMatch(rule -> rule.losesAll(from, to)));
+    }
+
+    private Fault begun(String name, List<ActiveRule> rules, BiPredicate<String, String> links) {
+        Fault fault = new Fault(simulation, name, links);
         for (ActiveRule rule : rules) {
             rule.onEnd(fault::ruleEnded);
             fault.consistsOf(rule::end);
