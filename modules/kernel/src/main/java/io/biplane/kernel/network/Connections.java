@@ -132,8 +132,10 @@ final class Connections {
     }
 
     /** What {@code receiver} cannot read ends its connection, also one that began with it. */
-    void damaged(Peer from, Peer receiver) {
-        if (!reach(from, receiver)) {
+    void damaged(Packet packet, Peer receiver) {
+        Peer from = packet.from;
+        // Nothing answers a reset, or two ends could do so for ever.
+        if (packet instanceof Packet.Lost || !reach(from, receiver)) {
             return;
         }
         open(from, receiver);

@@ -387,7 +387,7 @@ public final class Network {
     void damaged(Packet packet) {
         framing.damage(packet::destination, packet.message(), streams.stream("network.damage"));
         counters.corrupt();
-        packet.to.process().ifPresent(receiver -> connections.damaged(packet.from, receiver));
+        packet.to.process().ifPresent(receiver -> connections.damaged(packet, receiver));
     }
 
     /** Ends the connection that a process has with {@code other}. */

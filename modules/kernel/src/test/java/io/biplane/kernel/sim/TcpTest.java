@@ -260,6 +260,14 @@ class TcpTest {
         assertThat(simulation.network().counters().duplicatedSegments()).isEqualTo(3);
     }
 
+    @Test
+    void when_aResetIsDamaged_then_nothingAnswersIt() {
+        simulation.network().add("damage", packet -> PacketVerdict.CORRUPT);
+        sendAt(1_000, "damaged");
+        simulation.runUntil(3 * SECONDS);
+        assertThat(told).containsExactly("n2@1005");
+    }
+
     /** Else it would be lost, and nobody told. */
     @Test
     void when_theFirstMessageOfAConnectionIsDamaged_then_bothEndsAreTold() {
