@@ -61,15 +61,13 @@ final class FaultVerbs {
             Faults faults,
             LastingFaults lasting,
             Function<RangeRef, Optional<PlacedRange>> ranges,
-            World world) {
+            World world,
+            CutLinks cuts) {
         this.faults = faults;
         this.lasting = lasting;
         this.ranges = ranges;
         this.world = world;
-        this.cuts = new CutLinks(
-                world.clusters(),
-                nodes -> world.loads().hostsOf(nodes),
-                world.simulation()::nowNanos);
+        this.cuts = cuts;
     }
 
     void addTo(VerbTable table) {

@@ -20,7 +20,7 @@ class VerbTableTest {
         VerbTable table = new VerbTable(
                 nodes,
                 new AdminVerbs(null, null, null, null, null),
-                new FaultVerbs(null, lasting, null, null),
+                new FaultVerbs(null, lasting, null, null, null),
                 lasting);
 
         assertThat(table.verbs())
