@@ -70,6 +70,17 @@ final class FaultVerbs {
         this.cuts = cuts;
     }
 
+    /** Those of a run. */
+    static FaultVerbs of(
+            Faults faults,
+            LastingFaults lasting,
+            Function<RangeRef, Optional<PlacedRange>> ranges,
+            World world) {
+        CutLinks cuts = new CutLinks(
+                world.clusters(), world.loads()::hostsOf, world.simulation()::nowNanos);
+        return new FaultVerbs(faults, lasting, ranges, world, cuts);
+    }
+
     void addTo(VerbTable table) {
         table.add(NetworkFault.Partition.class, this::partition);
         table.add(NetworkFault.OneWay.class, this::oneWay);

@@ -202,10 +202,7 @@ final class VerbExecutor {
         HandOvers handOvers = HandOvers.watching(world.simulation());
         AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting, handOvers);
         this.table = new VerbTable(
-                nodes,
-                admin,
-                new FaultVerbs(faults, lasting, targets::range, world, world.cutLinks()),
-                lasting);
+                nodes, admin, FaultVerbs.of(faults, lasting, targets::range, world), lasting);
     }
 
     private Set<String> underFaults() {

@@ -34,7 +34,6 @@ import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.runner.api.RunRequest;
 import io.biplane.testbed.runner.budget.Convergence;
-import io.biplane.testbed.runner.step.CutLinks;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
@@ -213,11 +212,6 @@ final class World {
         Map<BuggifyPoint, Long> over = new TreeMap<>(buggifiedBeforeFork);
         over.keySet().removeIf(BuggifyPoint::isLasting);
         return over;
-    }
-
-    /** A new account of which links steps have cut, and when. */
-    CutLinks cutLinks() {
-        return new CutLinks(clusters, loads::hostsOf, simulation::nowNanos);
     }
 
     /** Holds what no single event shows: that of each range at most one replica would serve. */
