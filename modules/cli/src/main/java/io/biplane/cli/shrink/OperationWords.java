@@ -95,9 +95,9 @@ record OperationWords(List<HistoryEvent> history, String verdicts) {
                         "^\\{from=(\\d+), to=(\\d+), amount=(\\d+)}$",
                         "$3 from account $1 to account $2");
             case "txn" ->
-                value.replaceAll("\\[append, (\\d+), ([^]]*)]", "appends $2 to list $1")
-                        .replaceAll("\\[r, (\\d+), (\\[[^]]*])]", "reads $2 from list $1")
-                        .replaceAll("\\[r, (\\d+)]", "reads list $1")
+                value.replaceAll("\\[append, (-?\\d+), ([^]]*)]", "appends $2 to list $1")
+                        .replaceAll("\\[r, (-?\\d+), (\\[[^]]*])]", "reads $2 from list $1")
+                        .replaceAll("\\[r, (-?\\d+)]", "reads list $1")
                         .replaceFirst("^\\[((?:appends|reads) .*)]$", "$1");
             default -> value;
         };

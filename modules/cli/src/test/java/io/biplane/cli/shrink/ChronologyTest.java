@@ -110,6 +110,23 @@ class ChronologyTest {
                         "T8 < T0, because T8 read 1 without 1/2b");
     }
 
+    /** Half of the lists have keys below zero. */
+    @Test
+    void each_list_of_a_transaction_is_told_in_words() throws Exception {
+        String told = told(REAL, """
+                scenario: lists are lost
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { lists: { workload: append, clients: 1, rate: 10/s, lists: 8, only: 1/2-9 } }
+                timeline: [{ at: 1s, sql: { virtual_cluster: main, statement: "DELETE FROM lists" } }]
+                horizon: 2s
+                expect: { always: [linearizable(lists)] }
+                """);
+
+        assertThat(told)
+                .contains(" to list -", " from list -", "reads list -")
+                .doesNotContain("[r, ", "[append, ");
+    }
+
     /** The page is made from the kinds that there are. */
     @Test
     void each_change_of_state_that_is_told_has_words() throws Exception {
