@@ -8,16 +8,18 @@ import io.biplane.testbed.runner.api.VariantResult;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What a swarm costs: processor time of this process since it was made, and how much of it the
- * threads that simulate had. The rest is the compiler's and the garbage collector's.
+ * threads that simulate and the garbage collector had. Nearly all of the rest is the compilers'.
  */
 final class Cost {
 
     private final long atBeginNanos = processNanos();
+    private final long collectedAtBeginNanos = collectingNanos();
     private final AtomicLong simulatingNanos = new AtomicLong();
     private final AtomicInteger runs = new AtomicInteger();
 
@@ -29,6 +31,14 @@ final class Cost {
                         instanceof com.sun.management.OperatingSystemMXBean system
                 ? system.getProcessCpuTime()
                 : 0;
+    }
+
+    /** Java tells the length of pauses: the processor time of the launcher's serial collector. */
+    private static long collectingNanos() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(collector -> Math.max(0, collector.getCollectionTime()))
+                .map(TimeUnit.MILLISECONDS::toNanos)
+                .sum();
     }
 
     /** The same engine, whose time counts as simulating. */
@@ -68,6 +78,7 @@ final class Cost {
                 virtualNanos.get(),
                 events.get(),
                 processNanos() - atBeginNanos,
-                simulatingNanos.get());
+                simulatingNanos.get(),
+                collectingNanos() - collectedAtBeginNanos);
     }
 }

@@ -28,8 +28,15 @@ record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> 
      * @param virtualNanos from each run's zero to its horizon
      * @param cpuNanos of the whole process; 0 where Java does not tell
      * @param simulatingNanos of the threads that simulate
+     * @param collectingNanos the pauses of the garbage collector
      */
-    record Work(int runs, long virtualNanos, long events, long cpuNanos, long simulatingNanos) {}
+    record Work(
+            int runs,
+            long virtualNanos,
+            long events,
+            long cpuNanos,
+            long simulatingNanos,
+            long collectingNanos) {}
 
     /** For the console. */
     String words() {
@@ -40,13 +47,14 @@ record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> 
         return String.format(
                 Locale.ROOT,
                 "%.0f seeds per core-hour x %.0f virtual seconds x %.0f events a second; %.2f"
-                        + " CPU-seconds a seed, %.0f%% of them simulating, the rest compiling and"
-                        + " collecting garbage; %s",
+                        + " CPU-seconds a seed, %.0f%% of them simulating, %.0f%% collecting"
+                        + " garbage, the rest mostly compiling; %s",
                 work.runs * HOUR_NANOS / work.cpuNanos,
                 work.virtualNanos / 1e9 / work.runs,
                 work.events * 1e9 / work.virtualNanos,
                 work.cpuNanos / 1e9 / work.runs,
                 100.0 * work.simulatingNanos / work.cpuNanos,
+                100.0 * work.collectingNanos / work.cpuNanos,
                 wall);
     }
 
@@ -62,6 +70,7 @@ record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<String>> 
             json.writeNumberField("events", work.events);
             json.writeNumberField("cpu_ns", work.cpuNanos);
             json.writeNumberField("simulating_cpu_ns", work.simulatingNanos);
+            json.writeNumberField("collecting_ns", work.collectingNanos);
             json.writeEndObject();
             json.writeArrayFieldStart("runs");
             for (Map.Entry<Integer, List<String>> run : attempts.entrySet()) {
