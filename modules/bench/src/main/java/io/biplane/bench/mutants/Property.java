@@ -45,7 +45,7 @@ record Property(String group, String name, Pattern failure) {
             invariant("every node serves again", "runs no # server of"),
             invariant("every replica catches up", "has the rest in its log"),
             invariant("a stopped service is not answered", "though its service is stopped"),
-            invariant("routes never grow older", "a client takes # for newer"));
+            invariant("routes never grow older", "a client takes generation # of r# for newer"));
 
     /** All there are, group by group. */
     static List<Property> all() {

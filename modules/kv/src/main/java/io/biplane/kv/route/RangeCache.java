@@ -59,7 +59,9 @@ public final class RangeCache {
             RangeDescriptor older = entry.descriptor();
             Invariant.check(
                     older.generation() <= descriptor.generation(),
-                    () -> "a client takes " + descriptor + " for newer than " + older);
+                    () -> "a client takes generation " + descriptor.generation() + " of "
+                            + descriptor.id() + " for newer than generation " + older.generation()
+                            + " of " + older.id());
             byEnd.remove(older.span().end());
         }
         byEnd.put(descriptor.span().end(), new Entry(descriptor, leaseholder));

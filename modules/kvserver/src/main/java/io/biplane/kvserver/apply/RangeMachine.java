@@ -62,7 +62,8 @@ public final class RangeMachine {
     public void reset(RangeState imported) {
         Invariant.check(
                 imported.applied().index() > state.applied().index(),
-                () -> "snapshot at " + imported.applied() + " is behind " + state.applied());
+                () -> "snapshot at " + imported.applied().index() + " is behind "
+                        + state.applied().index());
         state = imported;
     }
 

@@ -326,7 +326,7 @@ public final class SimulationInvariants implements ReplicaObserver {
             long acknowledged = watch.acknowledgedIndex;
             breaksServing(
                     range,
-                    name -> node + " serves " + name + " at " + state.applied()
+                    name -> node + " serves " + name + " at " + state.applied().index()
                             + ", but a write at " + acknowledged + " was acknowledged");
             return;
         }

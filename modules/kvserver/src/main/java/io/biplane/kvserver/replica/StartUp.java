@@ -66,8 +66,9 @@ record StartUp(
             if (log.compactedIndex() > known.applied().index()) {
                 throw lost(
                         context,
-                        "the log was cut at " + log.compactedIndex() + ", above the rows' "
-                                + known.applied());
+                        "the log was cut at " + log.compactedIndex()
+                                + ", and the rows have applied it up to "
+                                + known.applied().index());
             }
             if (isBehind(log, known)) {
                 prelude = List.of(new LogEvent.LogCompacted(

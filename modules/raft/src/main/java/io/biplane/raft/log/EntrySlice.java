@@ -24,7 +24,8 @@ public final class EntrySlice extends AbstractList<Entry> implements RandomAcces
         Entry[] copy = entries.toArray(new Entry[0]);
         for (int i = 1; i < copy.length; i++) {
             if (copy[i].index() != copy[i - 1].index() + 1) {
-                throw new IllegalArgumentException("entries must be consecutive: " + entries);
+                throw new IllegalArgumentException("entries must be consecutive, and "
+                        + copy[i].index() + " follows " + copy[i - 1].index());
             }
         }
         return new EntrySlice(copy, 0, copy.length);

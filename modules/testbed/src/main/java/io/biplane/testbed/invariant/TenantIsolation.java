@@ -14,6 +14,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
@@ -165,8 +166,8 @@ public final class TenantIsolation {
         }
         for (Span span : flow.spec().spans()) {
             if (!tenant.isSystem() && !keysOf(tenant).contain(span)) {
-                throw new InvariantViolation(
-                        delivery.actor() + " of " + tenant + " was given work on " + span);
+                throw new InvariantViolation(delivery.actor() + " of " + tenant
+                        + " was given work on " + KeyPrinter.print(span));
             }
         }
     }
@@ -183,7 +184,8 @@ public final class TenantIsolation {
             if (!allowed.own().contains(request.span())
                     && !(request.isRead() && allowed.contain(request.span()))) {
                 throw new InvariantViolation(batch.tenant() + " reached " + delivery.actor()
-                        + " on " + delivery.host() + " for " + request.span());
+                        + " on " + delivery.host() + " for " + KeyPrinter.print(request.span())
+                        + " with " + request.getClass().getSimpleName());
             }
         }
     }
@@ -210,8 +212,8 @@ public final class TenantIsolation {
         for (int i = 0; i < rows.size(); i++) {
             Key key = rows.get(i).key();
             if (!allowed.contain(key)) {
-                throw new InvariantViolation(
-                        delivery.actor() + " of " + tenant + " was told of " + key);
+                throw new InvariantViolation(delivery.actor() + " of " + tenant + " was told of "
+                        + KeyPrinter.print(key));
             }
         }
     }

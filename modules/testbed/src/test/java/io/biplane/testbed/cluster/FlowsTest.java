@@ -374,7 +374,7 @@ class FlowsTest {
             assertThatThrownBy(() -> isolation.onEvent(work(other, other, client)))
                     .hasMessageContaining("was given work of");
             assertThatThrownBy(() -> isolation.onEvent(work(main, other, client)))
-                    .hasMessageContaining("was given work on");
+                    .hasMessageContaining("was given work on {/Tenant/4");
         }
     }
 
