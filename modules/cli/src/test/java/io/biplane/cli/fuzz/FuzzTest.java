@@ -176,6 +176,24 @@ class FuzzTest {
         assertThat(measured).contains("operations");
     }
 
+    /** Drawn as 745: the second reading took all loads to be connected in the same second. */
+    @Test
+    void when_oneLoadNeverConnects_then_stateChangesStillHaveTheirTimeBefore() throws Exception {
+        assertThat(complaints("""
+                scenario: drawn
+                horizon: 3s
+                clusters: { east: {} }
+                load:
+                  order: { workload: kv }
+                  bank-2: { workload: bank, clients: 1, timeout: 1500ms }
+                timeline: [{ at: 2s, disk_stall: others }]
+                network: { loss: 100% }
+                expect:
+                  overall: { cache_missed: <= 1.5x before }
+                """)).isEmpty();
+        assertThat(measured).contains("cache", "missed");
+    }
+
     /** Between them they have the waits of closed loads, and the plain cases of LongerTimes. */
     @ParameterizedTest
     @ValueSource(ints = {15, 38, 40})

@@ -151,15 +151,36 @@ final class SummaryOracle {
             expect(what, Outcome.UNKNOWN, told.outcome());
             return;
         }
+        // The files have the warm-up of all loads alone: one that the bound may have has to fit.
+        int known = disagreements.size();
+        for (long warmup : warmUps(told)) {
+            disagreements.subList(known, disagreements.size()).clear();
+            figure(told, what, warmup);
+            if (disagreements.size() == known) {
+                return;
+            }
+        }
+    }
+
+    /** Where the warm-up of a bound may end, that of all loads last: docs/decisions/0386. */
+    private List<Long> warmUps(ThresholdResult told) {
+        List<Long> ends = new ArrayList<>();
+        if (told.threshold().bound() instanceof Bound.TimesBefore && hasOwnWarmup(told)) {
+            for (long end = 0; end < parts.warmup(); end += SECOND) {
+                ends.add(end);
+            }
+        }
+        ends.add(parts.warmup());
+        return ends;
+    }
+
+    private void figure(ThresholdResult told, String what, long warmup) {
         Part part = new Part(told.fromNanos(), told.untilNanos());
         OptionalDouble value = readings.value(told, part);
         Bound bound = told.threshold().bound();
         double limit = bound.limit();
         if (bound instanceof Bound.TimesBefore) {
-            if (hasOwnWarmup(told)) {
-                return; // the files have the warm-up of all loads alone
-            }
-            OptionalDouble before = before(told, part);
+            OptionalDouble before = before(told, part, warmup);
             if (value.orElse(0) > 0 && before.orElse(1) == 0) {
                 // More than any multiple of nothing.
                 near(what, OptionalDouble.empty(), told.value());
@@ -212,19 +233,17 @@ final class SummaryOracle {
                 || bound.comparison() == Bound.Comparison.AT_LEAST;
     }
 
-    /** Whether the ramp of a load is no part of a bound's warm-up: docs/decisions/0386. */
+    /** Whether a load that connects later, or a ramp, may be no part of a bound's warm-up. */
     private boolean hasOwnWarmup(ThresholdResult told) {
-        return !isWarmupWritten
-                && loads.stream()
-                        .filter(load -> load.arrivals().rampNanos() > 0)
-                        .anyMatch(load -> !(told.threshold().metric() instanceof Metric.OfLoad of
-                                && of.load().equals(load.name())));
+        boolean isOfLoad = told.threshold().metric() instanceof Metric.OfLoad;
+        boolean isRamped = loads.stream().anyMatch(load -> load.arrivals().rampNanos() > 0);
+        return !isWarmupWritten && (loads.size() > 1 || isRamped && !isOfLoad);
     }
 
     /** The metric before the first step, while its load runs; a count as of as long a time. */
-    private OptionalDouble before(ThresholdResult told, Part part) {
+    private OptionalDouble before(ThresholdResult told, Part part, long warmup) {
         Metric metric = told.threshold().metric();
-        Part calm = readings.loaded(metric, new Part(parts.warmup(), parts.firstStep()));
+        Part calm = readings.loaded(metric, new Part(warmup, parts.firstStep()));
         if (calm.nanos() <= 0 || parts.lacksSteps()) {
             return OptionalDouble.empty();
         }
