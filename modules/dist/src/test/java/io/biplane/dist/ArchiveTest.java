@@ -2,6 +2,8 @@ package io.biplane.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.testbed.runner.fingerprint.RunFingerprint;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,20 +124,19 @@ class ArchiveTest {
 
     /**
      * Without {@code generated.jar} this fails: Chronicle Map would compile, and finds nobody to do
-     * it. The digest is that of the same run from the source tree; the file's other variant would
-     * show nothing new here.
+     * it. The digest is that of the same run in this process.
      */
     @Test
-    void when_theDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
-        String expected = "drain.yaml seed 1 variant virtualized=true PASSED digest ";
-        String digest = Files.readAllLines(
-                        Path.of("../acceptance/src/test/resources/delivered/digests.txt"),
-                        StandardCharsets.UTF_8)
-                .stream()
-                .filter(line -> line.startsWith(expected))
-                .map(line -> line.substring(expected.length()).split(" ")[0])
-                .findFirst()
-                .orElseThrow();
+    void when_aDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
+        String onHeap =
+                Files.readString(archive.root().resolve("scenarios/faults/drained-node.yaml"));
+        assertThat(onHeap).contains("storage: heap");
+        Path file = Files.writeString(
+                folder.resolve("drain.yaml"),
+                onHeap.replace("storage: heap", "storage: chronicle"));
+        String variant =
+                RunFingerprint.of(file, 1, folder.resolve("here")).lines().get(0);
+        String digest = variant.replaceFirst(".* digest (\\w+) .*", "$1");
         Path empty = Files.createDirectory(folder.resolve("empty"));
         Unpacked.Ended run = archive.biplane(
                 empty,
@@ -143,10 +144,9 @@ class ArchiveTest {
                         ? Map.of()
                         : Map.of("JAVA_HOME", runtimeWithoutCompiler().toString()),
                 "run",
-                archive.root().resolve("scenarios/operations/drain.yaml").toString(),
-                "--set",
-                "clusters.east.virtualized=true");
-        assertThat(run.text()).contains("PASSED  drain  seed=1").contains("trace " + digest);
+                file.toString(),
+                "--seed=1");
+        assertThat(run.text()).contains("PASSED").contains("trace " + digest);
         assertThat(run.code()).isZero();
         assertThat(empty.resolve("store/latest/report.html")).isRegularFile();
     }

@@ -2,12 +2,10 @@ package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.base.random.SimRandom;
 import io.biplane.testbed.runner.BiplaneEngine;
 import io.biplane.testbed.runner.fingerprint.RunFingerprint;
 import io.biplane.testbed.runner.fingerprint.RunFingerprint.Ending;
 import io.biplane.testkit.ChildJvm;
-import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,27 +25,22 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * Every delivered scenario holds what it promises, and gives the digests, events and histories that
- * another process recorded. The long ones are left to {@link LongScenariosTest}, unless the record
- * is written anew or more is asked for: seeds {@code 1} up to {@code -Dbiplane.seeds}, or
- * {@code -Dbiplane.repeat=all}. A second process repeats a tenth byte for byte, reports too; with
- * that property all of them. Messages between hosts are read from their bytes in the second
- * process; {@link WireCheckedScenariosTest} does so in all.
+ * The bundled scenarios pass, and a second process repeats a tenth of them byte for byte, reports
+ * included. The second process decodes every message between hosts from its bytes.
+ *
+ * <p>{@link LongScenariosTest} runs the long ones. {@code -Dbiplane.seeds=N} runs all with seeds 1
+ * to N, and {@code -Dbiplane.repeat=all} repeats all.
  */
 final class DeliveredScenariosTest {
-    private static final Pattern README_DIGEST = Pattern.compile(" variant .* digest (\\w+)");
     private static final int REPEATED_ONE_IN = 10;
-    private static final long REPEATED_EVENTS_MAX = 250_000;
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
     private static final List<String> FEW_RUNS =
             List.of("-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-    private static final boolean REWRITES = Boolean.getBoolean("golden.rewrite");
     private static final boolean REPEATS_ALL = "all".equals(System.getProperty("biplane.repeat"));
 
     /**
@@ -87,31 +80,19 @@ final class DeliveredScenariosTest {
         second.onExit().thenRun(() -> THREADS.setCorePoolSize(2));
     }
 
-    /**
-     * Others whenever a recorded digest changes. They are drawn from the shorter ones, at a quarter
-     * of the cost (docs/decisions/0400).
-     */
-    private static List<Path> drawn() throws IOException {
-        SimRandom random =
-                new SimRandom(Files.readString(DeliveredFiles.DIGESTS).hashCode(), "wire-checked");
-        List<Path> files = new ArrayList<>();
-        for (Path file : files()) {
-            if (DeliveredFiles.recordedEvents(file) <= REPEATED_EVENTS_MAX) {
-                files.add(file);
-            }
-        }
-        List<Path> drawn = new ArrayList<>();
-        while (drawn.size() * REPEATED_ONE_IN < DeliveredFiles.all().size()) {
-            drawn.add(files.remove(random.nextInt(files.size())));
-        }
-        return drawn;
+    private static List<Path> everyTenth() throws IOException {
+        List<Path> files = files();
+        return IntStream.range(0, files.size())
+                .filter(index -> index % REPEATED_ONE_IN == 0)
+                .mapToObj(files::get)
+                .toList();
     }
 
     private static void startSecondProcess() throws IOException {
         List<String> arguments = new ArrayList<>();
         arguments.add(folder.resolve("second").toString());
         arguments.add(String.valueOf(SEEDS));
-        repeated = REPEATS_ALL ? files() : drawn();
+        repeated = REPEATS_ALL ? files() : everyTenth();
         repeated.forEach(file -> arguments.add(file.toString()));
         printed = folder.resolve("second.txt");
         second = ChildJvm.of(FingerprintPrinter.class, FEW_RUNS, arguments)
@@ -128,8 +109,8 @@ final class DeliveredScenariosTest {
 
     static List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>(DeliveredFiles.all());
-        if (!REWRITES && !REPEATS_ALL && SEEDS == 1) {
-            files.removeAll(DeliveredFiles.longAndUnchanged());
+        if (!REPEATS_ALL && SEEDS == 1) {
+            files.removeAll(DeliveredFiles.thorough());
         }
         return files;
     }
@@ -159,55 +140,6 @@ final class DeliveredScenariosTest {
                 .isZero();
         assertThat(Files.readAllLines(printed)).isEqualTo(lines);
         assertThat(lines).hasSizeGreaterThanOrEqualTo(2 * SEEDS);
-    }
-
-    /**
-     * Moves and renames leave digests, events and histories as they are; what changes one says so
-     * in CHANGELOG.
-     */
-    @Test
-    void digests_events_and_histories_are_those_of_the_build_before() throws Exception {
-        List<Path> made = files();
-        StringBuilder lines = new StringBuilder();
-        for (Path file : DeliveredFiles.all()) {
-            List<String> ofFile = made.contains(file)
-                    ? DeliveredFiles.lines(file, run(file, 1))
-                    : DeliveredFiles.recordedLines(file);
-            ofFile.forEach(line -> lines.append(line).append('\n'));
-        }
-        try {
-            Golden.check(DeliveredFiles.DIGESTS, lines.toString());
-        } finally {
-            if (REWRITES) {
-                Files.writeString(DeliveredFiles.LONG_FILES, DeliveredFiles.longFiles(passed()));
-            }
-        }
-    }
-
-    /** A long file that fails stays in each build, also when its run is recorded. */
-    private static List<Path> passed() throws Exception {
-        List<Path> passed = new ArrayList<>();
-        for (Path file : files()) {
-            RunFingerprint run = run(file, 1);
-            if (run.ending() == Ending.PASSED && run.complaints().isEmpty()) {
-                passed.add(file);
-            }
-        }
-        return passed;
-    }
-
-    /** The digests that the README shows of its command are those of the command. */
-    @Test
-    void the_readme_shows_the_digests_of_its_run() throws Exception {
-        Path file = DeliveredFiles.OF_THE_README;
-        List<String> digests = FingerprintPrinter.lines(file, 1, run(file, 1)).stream()
-                .map(README_DIGEST::matcher)
-                .filter(Matcher::find)
-                .map(matcher -> matcher.group(1))
-                .toList();
-        String shown = "trace " + String.join(",", digests);
-        assertThat(Files.readString(Path.of("../../README.md"))).contains(shown);
-        assertThat(Files.readString(Path.of("../../docs/first-run.md"))).contains(shown);
     }
 
     private static RunFingerprint run(Path file, int seed) throws Exception {

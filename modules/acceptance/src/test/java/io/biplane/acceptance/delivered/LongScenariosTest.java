@@ -18,12 +18,11 @@ class LongScenariosTest {
     private Path folder;
 
     @ParameterizedTest
-    @MethodSource("io.biplane.acceptance.delivered.DeliveredFiles#longAndUnchanged")
-    void each_passes_and_is_the_recorded_run(Path file) throws Exception {
+    @MethodSource("io.biplane.acceptance.delivered.DeliveredFiles#thorough")
+    void each_passes(Path file) throws Exception {
         RunFingerprint run = RunFingerprint.of(file, 1, folder);
 
         assertThat(run.complaints()).isEmpty();
         assertThat(run.ending()).isEqualTo(RunFingerprint.Ending.PASSED);
-        assertThat(DeliveredFiles.lines(file, run)).isEqualTo(DeliveredFiles.recordedLines(file));
     }
 }

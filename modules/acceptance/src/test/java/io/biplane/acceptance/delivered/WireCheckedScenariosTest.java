@@ -11,8 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.file.Path;
+import java.util.List;
 
-/** Every delivered scenario is the recorded run when all messages are read from their bytes. */
+/** Decoding every message from its bytes changes nothing in the run of a bundled scenario. */
 @Tag("nightly")
 class WireCheckedScenariosTest {
     @TempDir
@@ -20,12 +21,13 @@ class WireCheckedScenariosTest {
 
     @ParameterizedTest
     @MethodSource("io.biplane.acceptance.delivered.DeliveredFiles#all")
-    void when_messagesAreReadFromTheirBytes_then_theRunIsTheRecordedOne(Path file)
-            throws Exception {
-        RunFingerprint run =
-                RunFingerprint.of(new BiplaneEngine(true), file, 1, folder, Runnable::run);
-        assertThat(DeliveredFiles.lines(file, run))
-                .isNotEmpty()
-                .isEqualTo(DeliveredFiles.recordedLines(file));
+    void when_messagesAreReadFromTheirBytes_then_theRunIsTheSame(Path file) throws Exception {
+        assertThat(lines(file, true)).isNotEmpty().isEqualTo(lines(file, false));
+    }
+
+    private List<String> lines(Path file, boolean isWireChecked) throws Exception {
+        Path own = folder.resolve(String.valueOf(isWireChecked));
+        return RunFingerprint.of(new BiplaneEngine(isWireChecked), file, 1, own, Runnable::run)
+                .lines();
     }
 }

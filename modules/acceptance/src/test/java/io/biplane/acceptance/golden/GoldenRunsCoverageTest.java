@@ -46,7 +46,10 @@ class GoldenRunsCoverageTest {
 
     /** What was slowest while a step lasted or after it. */
     private static final Pattern SLOWEST =
-            Pattern.compile("why     slowest (?:during |after )?(.*), an? .*");
+            Pattern.compile("why     slowest (?:during |after )?(.*)");
+
+    /** The start of a step's line, with its time or without. */
+    private static final String STEP = "^(?:-| *[0-9.]+s) ";
 
     @Test
     void when_aVerbExists_then_aRunCarriesItOut() {
@@ -56,8 +59,8 @@ class GoldenRunsCoverageTest {
                 (word, file) -> file.scenarioOf().timeline().stream()
                         .filter(step -> step.verb().name().equals(word))
                         .map(step -> Pattern.quote(step.id()))
-                        .anyMatch(id -> has(file, "^ *[0-9.]+s " + id + ": ")
-                                && has(file, "^ *[0-9.]+s " + id + " is done")));
+                        .anyMatch(id ->
+                                has(file, STEP + id + ": ") && has(file, STEP + id + " is done")));
     }
 
     @Test
@@ -173,7 +176,7 @@ class GoldenRunsCoverageTest {
 
     @Test
     void when_aStateCanBeWaitedFor_then_aRunWaitsForIt() {
-        Predicate<RunFile> fires = file -> has(file, "^ *[0-9.]+s then: ");
+        Predicate<RunFile> fires = file -> has(file, STEP + "then: ");
         assertCovered(
                 "when/",
                 Arrays.stream(Condition.NodeState.values()).map(GoldenRunsCoverageTest::word),

@@ -76,6 +76,14 @@ class GoldenRunsTest {
                 .isEqualTo(file.outputText());
     }
 
+    @org.junit.jupiter.api.Test
+    void when_aModelledCostChanges_then_fewFilesCanChangeWithIt() {
+        assertThat(RunFile.all())
+                .filteredOn(file -> file.precision() != Precision.MASKED)
+                .as("files with the directive 'exact' or 'wording'")
+                .hasSizeLessThanOrEqualTo(40);
+    }
+
     /** Small enough to be read at a glance, and cheap enough to be many. */
     @org.junit.jupiter.api.Test
     void when_aGoldenRunIsWritten_then_itIsSmallOnHeapAndSaysWhatItShows() {

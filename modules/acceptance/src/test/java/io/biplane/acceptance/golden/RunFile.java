@@ -67,6 +67,10 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
         return head.contains("slow");
     }
 
+    Precision precision() {
+        return Precision.of(head);
+    }
+
     /** Words behind each directive of that name. */
     List<String> directives(String name) {
         return head.stream()

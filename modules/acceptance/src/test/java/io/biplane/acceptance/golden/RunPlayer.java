@@ -25,12 +25,7 @@ final class RunPlayer {
         Path own = Files.createDirectories(folder.resolve(file.name()));
         RunHeader header = new RunHeader(file.parsed(), file.name() + ".txt", "unnamed", List.of());
         RunRequest request = new RunRequest(header, own, TICK_NANOS, () -> false);
-        List<String> shown = file.directives("show").stream()
-                .flatMap(kinds -> List.of(kinds.split(" +")).stream())
-                .toList();
-        List<Plant> plants = file.directives("plant").stream().map(Plant::parse).toList();
-        StepLog log =
-                new StepLog(shown, file.head().contains("explain"), file.scenarioText(), plants);
+        StepLog log = new StepLog(file);
         try {
             RunVerdict verdict = new BiplaneEngine(true).run(request, log).verdict();
             log.end(ending(verdict));
@@ -38,7 +33,7 @@ final class RunPlayer {
             log.end((crash.kind() == CheckResult.Kind.CRASH
                             ? "CRASHED, exit 70, at "
                             : "STOPPED, exit 1, at ")
-                    + crash.place() + ": " + crash.getMessage());
+                    + file.precision().mask(crash.place() + ": " + crash.getMessage()));
         }
         return log.toString();
     }

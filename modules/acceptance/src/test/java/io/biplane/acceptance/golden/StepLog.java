@@ -26,6 +26,7 @@ final class StepLog implements RunObserver {
 
     private final List<String> shownKinds;
     private final boolean isExplaining;
+    private final Precision precision;
     private final String scenario;
     /** What is put right behind it, for the final reads, is no part of the run. */
     private long horizonNanos;
@@ -35,18 +36,15 @@ final class StepLog implements RunObserver {
 
     private final StringBuilder text = new StringBuilder();
 
-    /**
-     * An empty log.
-     *
-     * @param shownKinds kinds of state changes that get a line
-     * @param isExplaining whether causes are told
-     * @param scenario text of the file
-     */
-    StepLog(List<String> shownKinds, boolean isExplaining, String scenario, List<Plant> plants) {
-        this.plants = List.copyOf(plants);
-        this.isExplaining = isExplaining;
-        this.shownKinds = List.copyOf(shownKinds);
-        this.scenario = scenario;
+    /** An empty log for a run of the file. */
+    StepLog(RunFile file) {
+        this.plants = file.directives("plant").stream().map(Plant::parse).toList();
+        this.isExplaining = file.head().contains("explain");
+        this.precision = file.precision();
+        this.shownKinds = file.directives("show").stream()
+                .flatMap(kinds -> List.of(kinds.split(" +")).stream())
+                .toList();
+        this.scenario = file.scenarioText();
     }
 
     @Override
@@ -85,7 +83,7 @@ final class StepLog implements RunObserver {
     @Override
     public void note(long atNanos, String note) {
         if (atNanos <= horizonNanos) {
-            line(atNanos, "note " + note);
+            line(atNanos, "note " + precision.mask(note));
         }
     }
 
@@ -97,6 +95,7 @@ final class StepLog implements RunObserver {
                     "  " + host + " " + change.kind()
                             + change.fields().stream()
                                     .map(field -> " " + field.name() + "=" + field.value())
+                                    .map(precision::mask)
                                     .collect(Collectors.joining()));
         }
     }
@@ -116,11 +115,12 @@ final class StepLog implements RunObserver {
                         .append(step.isDrawn() ? " (drawn) " : " ")
                         .append(step.ending().words())
                         .append(": ")
-                        .append(step.detail())
+                        .append(precision.mask(step.detail()))
                         .append('\n'));
         result.findings()
                 .notes()
-                .forEach(note -> text.append("open    ").append(note).append('\n'));
+                .forEach(note ->
+                        text.append("open    ").append(precision.mask(note)).append('\n'));
         if (isExplaining) {
             explain(result.details().explanations());
         }
@@ -130,32 +130,36 @@ final class StepLog implements RunObserver {
         explanations
                 .outages()
                 .forEach(outage -> why(
-                        String.format(
-                                Locale.ROOT,
-                                "%s had no answer from %.3fs to %.3fs",
-                                outage.load(),
-                                outage.fromNanos() / 1e9,
-                                outage.untilNanos() / 1e9),
+                        outage.load() + " had no answer"
+                                + ifExact(
+                                        " from %.3fs to %.3fs",
+                                        outage.fromNanos() / 1e9, outage.untilNanos() / 1e9),
                         outage.chain()));
         explanations.slowest().stream()
                 .filter(slowest -> !slowest.chain().isEmpty())
                 .forEach(slowest -> why(
-                        String.format(
-                                Locale.ROOT,
-                                "slowest %s, a %s of %.1fms",
-                                slowest.phase(),
-                                slowest.path().operation().operation(),
-                                slowest.path().operation().responseNanos() / 1e6),
+                        "slowest " + slowest.phase()
+                                + ifExact(
+                                        ", a %s of %.1fms",
+                                        slowest.path().operation().operation(),
+                                        slowest.path().operation().responseNanos() / 1e6),
                         slowest.chain()));
     }
 
     private void why(String what, List<Cause> chain) {
         text.append("why     ").append(what).append('\n');
-        chain.forEach(cause -> text.append("        ")
-                .append(cause.kind().name().toLowerCase(Locale.ROOT))
-                .append(": ")
-                .append(cause.text())
-                .append('\n'));
+        for (Cause cause : chain) {
+            text.append("        ").append(cause.kind().name().toLowerCase(Locale.ROOT));
+            // Which step is blamed is part of the verdict.
+            if (precision != Precision.MASKED || cause.kind() == Cause.Kind.STEP) {
+                text.append(": ").append(precision.mask(cause.text()));
+            }
+            text.append('\n');
+        }
+    }
+
+    private String ifExact(String format, Object... values) {
+        return precision == Precision.EXACT ? String.format(Locale.ROOT, format, values) : "";
     }
 
     /** The last line. */
@@ -179,9 +183,9 @@ final class StepLog implements RunObserver {
     }
 
     /** Where something broken was first or worst, as the console has it. */
-    private static String at(Outcome outcome, OptionalLong atNanos) {
+    private String at(Outcome outcome, OptionalLong atNanos) {
         return outcome == Outcome.BROKEN && atNanos.isPresent()
-                ? String.format(Locale.ROOT, " at %.3fs", atNanos.getAsLong() / 1e9)
+                ? ifExact(" at %.3fs", atNanos.getAsLong() / 1e9)
                 : "";
     }
 
@@ -191,11 +195,17 @@ final class StepLog implements RunObserver {
             case BROKEN -> "BROKEN  ";
             case UNKNOWN -> "open    ";
         };
-        text.append(word).append(what).append(": ").append(found).append('\n');
+        text.append(word)
+                .append(what)
+                .append(": ")
+                .append(precision.mask(found))
+                .append('\n');
     }
 
     private void line(long atNanos, String what) {
-        text.append(String.format(Locale.ROOT, "%8.3fs %s\n", atNanos / 1e9, what));
+        text.append(precision == Precision.EXACT ? ifExact("%8.3fs ", atNanos / 1e9) : "- ")
+                .append(what)
+                .append('\n');
     }
 
     @Override

@@ -6,6 +6,8 @@
  * # Prose, any number of lines: what the run shows.
  * show lease.acquired node.booted      kinds of state changes that stand in the log; optional
  * explain                              causes stand behind the verdicts; optional
+ * wording                              compare the text of causes too; optional
+ * exact                                compare times and counts too; optional
  * seed 69                              that with which a swarm found something; optional
  * slow                                 over a second long: runs with -Pthorough; optional
  * plant 2s lose_syncs                  a fault the language has no verb for; optional
@@ -13,18 +15,22 @@
  * scenario: at most 25 lines, on heap storage
  * ...
  * ----
- *    2.000s crash: kill n1             a step fires: its id, its verb, the nodes it means
- *    2.000s crash is done
- *    2.310s   n2 lease.acquired ...    a state change that was asked for
- *    3.000s note ...                   what the console notes
- * held    kv.errors = 0: 0             verdicts of the file's expectations and of default checks
- * BROKEN  kv.p99 &lt; 1ms: 2.1ms
+ * - crash: kill n1                     a step fires: its id, its verb, the nodes it means
+ * - crash is done
+ * -   n2 lease.acquired ...            a state change that was asked for
+ * - note ...                           what the console notes
+ * held    kv.errors = 0: #             verdicts of the file's expectations and of default checks
+ * BROKEN  kv.p99 &lt; 1ms: #
  * open    ...                          could not be decided
- * why     kv had no answer from ...    an outage or the slowest operation; a line a cause
- *         disk: it had a slow disk     its kind and its text
+ * why     kv had no answer             an outage or the slowest operation; a line a cause
+ *         disk                         its kind
  * missed  m4 no effect: ...            a step that did not happen as written
  * FAILED, exit 1
  * </pre>
+ *
+ * <p>Times and counts are masked as {@code #}, so that a change of a modelled cost leaves the files
+ * as they are. To pin a figure, bound it under {@code expect}. At most 40 files, whose subject is
+ * timing or wording, compare more.
  *
  * <p>Faults without a verb: {@link io.biplane.acceptance.golden.Plant}. Seed 1.
  * {@code -Dgolden.rewrite=true} rewrites the files that differ, and still fails;
