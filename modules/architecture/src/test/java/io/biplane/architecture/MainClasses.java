@@ -32,7 +32,7 @@ final class MainClasses {
                 .filter(type -> !type.isAnonymousClass())
                 .sorted(Comparator.comparing(JavaClass::getName))
                 .toList();
-        // Without classes every rule would hold, and the ratchet's list would be emptied.
+        // Without classes every rule would hold.
         assertThat(written).as("classes on the class path").hasSizeGreaterThan(1_000);
         return written;
     }

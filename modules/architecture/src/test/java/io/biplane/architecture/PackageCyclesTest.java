@@ -1,5 +1,7 @@
 package io.biplane.architecture;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 
@@ -25,7 +27,9 @@ class PackageCyclesTest {
                 }
             }
         }
-        Ratchet.hold("cycle", "no package needs one that needs it", inCycles);
+        assertThat(inCycles.keySet())
+                .as("dependencies that are part of a cycle")
+                .isEmpty();
     }
 
     private static Map<String, Map<String, String>> uses() {

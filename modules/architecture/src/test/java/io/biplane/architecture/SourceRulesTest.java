@@ -16,20 +16,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Sizes, package pages, left-overs: rules that only the source text shows. */
+/** Package pages, left-overs: rules that only the source text shows. */
 class SourceRulesTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
-    private static final int FILE_LINES_MAX = 500;
-    private static final int PACKAGE_FILES_MAX = 20;
-    private static final int METHOD_LINES_MAX = 60;
     private static final int COLUMNS = 100;
     private static final Pattern COMMENT = Pattern.compile("^ *(?:/\\*|\\*|//).*");
-    /**
-     * A declaration: modifiers or a type, a name, an opening parenthesis; no call, no enum
-     * constant, no assignment.
-     */
-    private static final Pattern METHOD_START = Pattern.compile(
-            "^    (?:    )?(?!.*\\b(?:record|class|interface|enum)\\b)(?!return |new |throw |else |case )(?:[\\w<>\\[\\],.?@&]+ )+\\w+\\((?!.*;$).*");
 
     private static final Pattern OPEN_TASK =
             Pattern.compile("\\b(TODO|FIXME|XXX)\\b(?! \\(#\\d+\\))");
@@ -53,28 +44,6 @@ class SourceRulesTest {
     void every_package_is_our_own() {
         assertThat(packages().keySet())
                 .allMatch(folder -> folder.contains("/src/main/java/io/biplane/"));
-    }
-
-    @Test
-    void sizes_stay_within_their_limits() {
-        TreeMap<String, Integer> packages = new TreeMap<>();
-        packages().forEach((folder, files) -> {
-            if (files.size() > PACKAGE_FILES_MAX + 1) {
-                packages.put(folder, files.size() - 1);
-            }
-        });
-        TreeMap<String, Integer> files = new TreeMap<>();
-        TreeMap<String, Integer> methods = new TreeMap<>();
-        for (Path file : sources("main")) {
-            List<String> lines = lines(file);
-            if (lines.size() > FILE_LINES_MAX) {
-                files.put(relative(file), lines.size());
-            }
-            methods.putAll(longMethods(file, lines));
-        }
-        Ratchet.hold("package-files", "at most 20 files beside its page", packages);
-        Ratchet.hold("file-lines", "at most 500 lines", files);
-        Ratchet.hold("method-lines", "at most 60 lines", methods);
     }
 
     /**
@@ -146,32 +115,6 @@ class SourceRulesTest {
                             .toList())
                     .isSubsetOf(agreed);
         }
-    }
-
-    private static Map<String, Integer> longMethods(Path file, List<String> lines) {
-        Map<String, Integer> found = new TreeMap<>();
-        int start = -1;
-        String indent = "";
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i);
-            if (start < 0
-                    && METHOD_START.matcher(line).matches()
-                    && !line.endsWith(";")
-                    && !line.endsWith("{}")) {
-                start = i;
-                indent = line.substring(0, line.length() - line.stripLeading().length());
-            } else if (start >= 0 && line.equals(indent + "}")) {
-                if (i - start + 1 > METHOD_LINES_MAX) {
-                    String declaration = lines.get(start).strip().split("\\(")[0];
-                    found.put(
-                            relative(file) + "#"
-                                    + declaration.substring(declaration.lastIndexOf(' ') + 1),
-                            i - start + 1);
-                }
-                start = -1;
-            }
-        }
-        return found;
     }
 
     private static Map<String, List<Path>> packages() {

@@ -1,10 +1,7 @@
 /**
- * The rules of the project as tests: what may depend on what, which calls are banned, how large
- * things may be.
+ * The rules of the project as tests: what may depend on what, and which calls are banned.
  *
  * <p>Two kinds: rules over compiled classes (ArchUnit) and rules over source files. A ban names its
- * replacement; an exception is written in the rule with its reason. {@code ratchet.txt} lists what
- * was over a size limit when the limit came; nothing may be added and what shrank below its limit
- * must leave the list.
+ * replacement; an exception is written in the rule with its reason.
  */
 package io.biplane.architecture;
