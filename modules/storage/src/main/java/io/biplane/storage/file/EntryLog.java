@@ -25,6 +25,8 @@ import java.util.regex.Pattern;
  * goes. So no change that an older file needs is ever dropped. Source: Rosenblum and Ousterhout,
  * "The Design and Implementation of a Log-Structured File System" (SOSP 1991), section 3.
  *
+ * <p>A {@link LogManifest} lists the files, so that a missing one is detected.
+ *
  * <p>After a call to the files has failed, all later changes and forces fail: see
  * {@link FailStopCalls}.
  *
@@ -52,12 +54,16 @@ public final class EntryLog implements AutoCloseable {
     private final FileCalls calls;
     private final Path directory;
     private final String prefix;
+    private final Path manifestPath;
     private final int segmentBytes;
     /** What the files before the last count, by number. */
     private final TreeMap<Long, Long> full = new TreeMap<>();
 
     /** Sum of {@link #full}. */
     private long fullBytes;
+
+    /** Number of the oldest file that the log needs. It is missing only in a damaged log. */
+    private long firstNumber;
 
     /** The file that grows. */
     private Segment last;
@@ -77,6 +83,7 @@ public final class EntryLog implements AutoCloseable {
         this.calls = new FailStopCalls(calls);
         this.directory = directory;
         this.prefix = name + ".log.";
+        this.manifestPath = directory.resolve(name + ".manifest");
         this.segmentBytes = segmentBytes;
     }
 
@@ -105,7 +112,7 @@ public final class EntryLog implements AutoCloseable {
             }
             log.countFull(number);
         }
-        log.begin(next);
+        log.beginAfter(numbers);
         return log;
     }
 
@@ -115,12 +122,11 @@ public final class EntryLog implements AutoCloseable {
      */
     public static EntryLog append(FileCalls calls, Path directory, String name) throws IOException {
         EntryLog log = new EntryLog(calls, directory, name, SEGMENT_BYTES);
-        long next = 1;
-        for (long number : log.numbers()) {
+        List<Long> numbers = log.numbers();
+        for (long number : numbers) {
             log.countFull(number);
-            next = number + 1;
         }
-        log.begin(next);
+        log.beginAfter(numbers);
         return log;
     }
 
@@ -130,12 +136,31 @@ public final class EntryLog implements AutoCloseable {
 
     private List<Long> numbersWithoutGap() throws IOException {
         List<Long> numbers = numbers();
-        if (!numbers.isEmpty()
-                && numbers.get(numbers.size() - 1) - numbers.get(0) != numbers.size() - 1) {
+        LogManifest needed = needed(numbers);
+        long expected = needed.first();
+        for (long number : numbers) {
+            if (number == expected) {
+                expected++;
+            }
+        }
+        if (expected <= needed.last()) {
             throw new DamagedStoreException(
-                    prefix + "*", "of the files only " + numbers + " are there");
+                    prefix + "*",
+                    prefix + expected + " is missing; the log needs files " + needed.first()
+                            + " to " + needed.last() + " and has " + numbers);
         }
         return numbers;
+    }
+
+    /** The listed files and those that are present. A new log needs none: 1 to 0. */
+    private LogManifest needed(List<Long> present) {
+        Optional<LogManifest> listed = LogManifest.read(calls, manifestPath);
+        if (present.isEmpty()) {
+            return listed.orElse(new LogManifest(1, 0));
+        }
+        long oldest = present.get(0);
+        long newest = present.get(present.size() - 1);
+        return listed.orElse(new LogManifest(oldest, newest)).including(oldest).including(newest);
     }
 
     /** Numbers of the files there are, in order. */
@@ -156,8 +181,20 @@ public final class EntryLog implements AutoCloseable {
         return new Segment(number, file, FrameFile.open(prefix + number, file, visitor));
     }
 
+    /** The number of a missing file is not reused: the gap shows until the log is rewritten. */
+    private void beginAfter(List<Long> present) {
+        LogManifest needed = needed(present);
+        firstNumber = needed.first();
+        begin(needed.last() + 1);
+    }
+
     private void begin(long number) {
         last = open(number, unused -> {});
+        writeManifest();
+    }
+
+    private void writeManifest() {
+        new LogManifest(firstNumber, last.number()).write(calls, manifestPath);
     }
 
     private void readSealed(long number, Replay replay) {
@@ -266,6 +303,7 @@ public final class EntryLog implements AutoCloseable {
     public void rewrite(List<byte[]> keys, Function<byte[], Optional<byte[]>> entries)
             throws IOException {
         List<Long> old = List.copyOf(full.keySet());
+        long rewrittenFrom = last.number();
         for (byte[] key : keys) {
             put(key, entries.apply(key).orElseThrow());
             if (lastBytes() >= segmentBytes) {
@@ -273,6 +311,7 @@ public final class EntryLog implements AutoCloseable {
             }
         }
         force();
+        unlistBefore(rewrittenFrom);
         for (long number : old) {
             drop(number);
         }
@@ -308,7 +347,13 @@ public final class EntryLog implements AutoCloseable {
         });
         keys.forEach(key -> entries.apply(key).ifPresent(value -> put(key, value)));
         force();
+        unlistBefore(number + 1);
         drop(number);
+    }
+
+    private void unlistBefore(long number) {
+        firstNumber = number;
+        writeManifest();
     }
 
     private void drop(long number) throws IOException {
