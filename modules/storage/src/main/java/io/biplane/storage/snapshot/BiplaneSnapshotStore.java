@@ -7,6 +7,7 @@ import akka.event.Logging;
 import akka.event.LoggingAdapter;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.SaveSnapshotFailure;
+import akka.persistence.SaveSnapshotSuccess;
 import akka.persistence.SelectedSnapshot;
 import akka.persistence.SnapshotMetadata;
 import akka.persistence.SnapshotSelectionCriteria;
@@ -32,6 +33,7 @@ import scala.concurrent.Promise;
 import scala.runtime.BoxedUnit;
 
 import java.io.NotSerializableException;
+import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -51,6 +53,12 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
 
     /** Of the last saving that failed, as Akka holds it. */
     private Optional<SnapshotMetadata> failed = Optional.empty();
+
+    /**
+     * Stored timestamps that differ from Akka's, until the save is reported. Two saves can have
+     * equal metadata, so the key is the instance. Never iterated.
+     */
+    private final IdentityHashMap<SnapshotMetadata, Long> storedAtMillis = new IdentityHashMap<>();
 
     @TraceName("snapshot-store.sync-ended")
     private record SyncEnded(Disk.SyncOutcome outcome)
@@ -113,6 +121,25 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
                 .onMessage();
     }
 
+    /**
+     * Makes {@link SaveSnapshotSuccess} report the stored timestamp. Akka builds that message from
+     * its own metadata and sends it to this actor, which forwards it; no plugin hook can change it.
+     */
+    @Override
+    public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+        super.aroundReceive(
+                receive, message instanceof SaveSnapshotSuccess saved ? asStored(saved) : message);
+    }
+
+    private SaveSnapshotSuccess asStored(SaveSnapshotSuccess saved) {
+        SnapshotMetadata metadata = saved.metadata();
+        Long stored = storedAtMillis.remove(metadata);
+        return stored == null
+                ? saved
+                : new SaveSnapshotSuccess(
+                        metadata.copy(metadata.persistenceId(), metadata.sequenceNr(), stored));
+    }
+
     @Override
     public void postStop() throws Exception {
         commits.fail(new SyncFailedException("the store stops before the snapshot is durable"));
@@ -148,7 +175,11 @@ public final class BiplaneSnapshotStore extends SnapshotStore {
     private void save(SnapshotVault vault, SnapshotMetadata metadata, SerializedPayload payload) {
         long number = metadata.sequenceNr();
         String id = metadata.persistenceId();
-        vault.save(id, new StoredSnapshot(number, timestampMillis(metadata), payload));
+        long timestampMillis = timestampMillis(metadata);
+        vault.save(id, new StoredSnapshot(number, timestampMillis, payload));
+        if (timestampMillis != metadata.timestamp()) {
+            storedAtMillis.put(metadata, timestampMillis);
+        }
         if (onlyOne) {
             vault.delete(id, SnapshotSelectionCriteria.create(number - 1, Long.MAX_VALUE));
         }

@@ -178,7 +178,7 @@ public final class PluginWorld implements Plugins {
         simulation.runUntil(timestamp * 1_000_000);
     }
 
-    /** Says nothing: Akka answers with the system's time, and the machine's is stored. */
+    /** Nothing to note: the machine's clock shows the test's own times. */
     @Override
     public void saved(SnapshotMetadata answered) {}
 

@@ -155,6 +155,27 @@ abstract class SnapshotContract<W extends Plugins> {
         assertThat(load(LATEST)).isEqualTo("30@300=thirty");
     }
 
+    /** The usual way to keep only the newest: delete all that are older than the reported one. */
+    @Test
+    void when_allBeforeTheReportedTimestampAreDeleted_then_theNewestStays() {
+        save(10, 100, "ten");
+        world.reach(200);
+        SnapshotMetadata reported = ((SaveSnapshotSuccess)
+                        saving(at(20, 0), new TextEvent("twenty")).get(0))
+                .metadata();
+        world.saved(reported);
+
+        world.ask(
+                world.snapshots(),
+                new SnapshotProtocol.DeleteSnapshots(
+                        "p", SnapshotSelectionCriteria.create(ANY, reported.timestamp() - 1)));
+
+        assertThat(load(LATEST)).isEqualTo("20@200=twenty");
+        assertThat(load(SnapshotSelectionCriteria.create(19, ANY))).isEqualTo("none");
+        world.ask(world.snapshots(), new SnapshotProtocol.DeleteSnapshot(reported));
+        assertThat(load(LATEST)).isEqualTo("none");
+    }
+
     @Test
     void when_oneIsSavedAgainUnderItsNumber_then_theLaterOneCounts() {
         save(10, 100, "first");
