@@ -40,9 +40,8 @@ public record SettingDefinition(
      */
     public String canonical(String text) {
         String value = SettingText.canonical(type, text);
-        if (!words().isEmpty() && !words().contains(value)) {
-            throw new IllegalArgumentException("invalid string value '" + text
-                    + "' for enum setting, expected one of " + String.join(", ", words()));
+        if (!words().isEmpty()) {
+            return word(value);
         }
         if (name.equals(SettingNames.STORE_DEAD)
                 && SettingText.durationNanos(value) < STORE_DEAD_NANOS_MIN) {
@@ -65,9 +64,21 @@ public record SettingDefinition(
         return value;
     }
 
+    /** The word of an enumeration that is given as itself or as its number. */
+    private String word(String value) {
+        for (int number = 0; number < words().size(); number++) {
+            String word = words().get(number);
+            if (value.equals(word) || value.equals(String.valueOf(number))) {
+                return word;
+            }
+        }
+        throw new IllegalArgumentException("invalid string value '" + value
+                + "' for enum setting, expected one of " + String.join(", ", words()));
+    }
+
     /**
-     * Of the enumerations that the model itself acts on; others take any. Source: CockroachDB
-     * {@code DistSenderCircuitBreakersMode}, and "SET (session setting)".
+     * Of the enumerations that the model itself acts on, numbered from 0; others take any. Source:
+     * CockroachDB {@code DistSenderCircuitBreakersMode}, and "SET (session setting)".
      */
     private List<String> words() {
         return switch (name) {

@@ -76,6 +76,20 @@ class SettingsTest {
     }
 
     @Test
+    void when_anEnumerationIsSetByNumber_then_theWordIsStored() {
+        SettingDefinition distsql = registry.require(SettingNames.DISTSQL);
+
+        assertThat(distsql.canonical("0")).isEqualTo("off");
+        assertThat(distsql.canonical("1")).isEqualTo("auto");
+        assertThat(distsql.canonical("3")).isEqualTo("always");
+        assertThat(registry.require(SettingNames.BREAKERS).canonical("2")).isEqualTo("all ranges");
+        for (String wrong : List.of("4", "-1", "99999999999", "sometimes")) {
+            assertThatThrownBy(() -> distsql.canonical(wrong))
+                    .hasMessageContaining("expected one of off, auto, on, always");
+        }
+    }
+
+    @Test
     void when_settingsAreReplaced_then_thoseWhoseValueChangedAreTold() {
         Setting<Duration> dead =
                 Setting.duration("server.time_until_store_dead", SettingScope.APPLICATION);
