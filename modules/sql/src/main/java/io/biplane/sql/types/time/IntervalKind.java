@@ -33,7 +33,12 @@ public final class IntervalKind extends Kind {
 
     @Override
     public Object parse(String text) {
-        return IntervalText.parse(text);
+        return parse(text, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public Object parse(String text, TextStyle style) {
+        return IntervalText.parse(text, style.settings().intervalForm());
     }
 
     @Override

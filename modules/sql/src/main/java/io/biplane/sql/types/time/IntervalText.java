@@ -1,6 +1,7 @@
 package io.biplane.sql.types.time;
 
 import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.types.style.TextSettings.IntervalForm;
 
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -11,12 +12,17 @@ import java.util.regex.Pattern;
 
 /**
  * Intervals as text: {@code 1 year 2 mons 3 days 04:05:06}, written so; read in this form, in ISO's
- * {@code P1Y2M3DT4H5M6S} and with other units. Source: PostgreSQL 15 manual §8.5.4 and §8.5.5.
+ * {@code P1Y2M3DT4H5M6S}, in the other forms of {@link IntervalForms} and with other units. Source:
+ * PostgreSQL 15 manual §8.5.4 and §8.5.5.
  */
 final class IntervalText {
     private static final Pattern PART = Pattern.compile(
             "(?<sign>[+-])?(?:(?<hours>\\d+):(?<minutes>\\d{2})(?::(?<seconds>\\d{2}(?:\\.\\d+)?))?"
+                    + "|(?<years>\\d+)-(?<months>0?\\d|1[01])"
                     + "|(?<number>\\d+(?:\\.\\d*)?|\\.\\d+) ?(?<unit>[a-z]+)?)(?: +|$)");
+    /** A text whose only sign is a leading minus. */
+    private static final Pattern ONE_MINUS = Pattern.compile("-(?!.* [+-]).*");
+
     private static final Pattern ISO_PART =
             Pattern.compile("(?<time>T)?(?<number>-?\\d+(?:\\.\\d+)?)(?<unit>[YMWDHS])");
 
@@ -61,7 +67,11 @@ final class IntervalText {
         }
     }
 
-    static Interval parse(String text) {
+    /**
+     * In style {@code sql_standard} a leading minus applies to all fields, unless another has a
+     * sign.
+     */
+    static Interval parse(String text, IntervalForm style) {
         String form = text.strip();
         if (form.length() > LENGTH_MAX) {
             throw DataErrors.invalidText("interval", text);
@@ -70,7 +80,7 @@ final class IntervalText {
             Sum sum = new Sum();
             boolean isRead = form.startsWith("P")
                     ? readIso(form.substring(1), sum)
-                    : read(form.toLowerCase(Locale.ROOT), sum);
+                    : read(form.toLowerCase(Locale.ROOT).replaceFirst("^@ *", ""), style, sum);
             if (!isRead) {
                 throw DataErrors.invalidText("interval", text);
             }
@@ -80,14 +90,16 @@ final class IntervalText {
         }
     }
 
-    private static boolean read(String text, Sum sum) {
+    private static boolean read(String text, IntervalForm style, Sum sum) {
+        boolean isAllNegative =
+                style == IntervalForm.SQL_STANDARD && ONE_MINUS.matcher(text).matches();
         boolean isBackwards = text.endsWith(" ago");
         String parts = isBackwards ? text.substring(0, text.length() - 4) : text;
         Matcher matcher = PART.matcher(parts);
         int end = 0;
         while (end < parts.length()) {
             if (!matcher.region(end, parts.length()).lookingAt()
-                    || !addPart(matcher, parts.substring(matcher.end()), sum)) {
+                    || !addPart(matcher, isAllNegative, parts.substring(matcher.end()), sum)) {
                 return false;
             }
             end = matcher.end();
@@ -98,8 +110,15 @@ final class IntervalText {
         return end > 0;
     }
 
-    private static boolean addPart(Matcher part, String rest, Sum sum) {
-        boolean isNegative = "-".equals(part.group("sign"));
+    private static boolean addPart(Matcher part, boolean isAllNegative, String rest, Sum sum) {
+        boolean isNegative = isAllNegative || "-".equals(part.group("sign"));
+        if (part.group("years") != null) {
+            BigDecimal months = new BigDecimal(part.group("years"))
+                    .multiply(BigDecimal.valueOf(12))
+                    .add(new BigDecimal(part.group("months")));
+            sum.add(Field.MONTHS, isNegative ? months.negate() : months);
+            return true;
+        }
         if (part.group("hours") != null) {
             String seconds = part.group("seconds") == null ? "0" : part.group("seconds");
             BigDecimal micros = new BigDecimal(part.group("hours"))
