@@ -1,6 +1,7 @@
 package io.biplane.sql.types;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
@@ -36,9 +37,30 @@ public final class Datums {
     /** An object whose {@code equals} is SQL's equality: for grouping, distinct and hash joins. */
     public static Object hashable(Object value) {
         if (value instanceof BigDecimal decimal) {
-            return decimal.signum() == 0 ? BigDecimal.ZERO : decimal.stripTrailingZeros();
+            return withoutTrailingZeros(decimal);
         }
         return value instanceof Double number && number == 0 ? (Double) 0.0 : value;
+    }
+
+    /**
+     * As {@link BigDecimal#stripTrailingZeros}, which divides once per zero and so takes seconds
+     * for a long number. This divides once per bit of the count of zeros.
+     */
+    static BigDecimal withoutTrailingZeros(BigDecimal value) {
+        BigInteger digits = value.unscaledValue();
+        if (digits.bitLength() < Long.SIZE) {
+            return value.stripTrailingZeros();
+        }
+        int scale = value.scale();
+        // Each trailing zero is a factor of 2 as well.
+        for (int zeros = Integer.highestOneBit(digits.getLowestSetBit()); zeros > 0; zeros /= 2) {
+            BigInteger[] parts = digits.divideAndRemainder(BigInteger.TEN.pow(zeros));
+            if (parts[1].signum() == 0) {
+                digits = parts[0];
+                scale -= zeros;
+            }
+        }
+        return new BigDecimal(digits, scale);
     }
 
     /** An object that equals another only if no expression can tell their values apart. */

@@ -218,8 +218,9 @@ final class FloatKind extends Kind {
         return List.of(AggregateSignature.floatSum(false), AggregateSignature.floatSum(true));
     }
 
+    /** Keys lose the sign of zero. */
     @Override
-    public boolean hasEqualVariants() {
+    public boolean hasCompositeKey() {
         return true;
     }
 }

@@ -139,7 +139,7 @@ public final class KeyWriter {
         if (value.signum() == 0) {
             return raw(DECIMAL_ZERO);
         }
-        BigDecimal shortest = value.abs().stripTrailingZeros();
+        BigDecimal shortest = Datums.withoutTrailingZeros(value.abs());
         String digits = shortest.unscaledValue().toString();
         long exponent = (long) digits.length() - shortest.scale();
         boolean isNegative = value.signum() < 0;
