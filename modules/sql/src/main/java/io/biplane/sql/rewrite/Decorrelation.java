@@ -69,11 +69,16 @@ final class Decorrelation {
                 : Scalars.mapChildren(scalar, this::outside);
     }
 
-    private Optional<Scalar> conjunction(List<Scalar> conditions) {
+    private List<Scalar> outside(List<Scalar> scalars) {
+        return scalars.stream().map(this::outside).toList();
+    }
+
+    /** The condition of a join, from conditions over the columns of both sides. */
+    private Optional<Scalar> on(List<Scalar> conditions) {
         return conditions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Scalars.conjunction(
-                        conditions.stream().map(this::outside).toList()));
+                : Optional.of(
+                        Scalars.conjunction(FallibleConditions.guarded(conditions, leftWidth)));
     }
 
     private Optional<Rel> semiJoin() {
@@ -83,7 +88,7 @@ final class Decorrelation {
                         apply.left(),
                         flat.base(),
                         leftWidth,
-                        conjunction(flat.conditions())));
+                        on(outside(flat.conditions()))));
     }
 
     /** {@code (SELECT … FROM t WHERE t.key = outer)}: no second row can come. */
@@ -162,19 +167,11 @@ final class Decorrelation {
                             .map(output -> onlyIf(added.get(0), output))
                             .toList();
         }
-        List<Scalar> conditions = new ArrayList<>();
-        flat.conditions().forEach(condition -> conditions.add(outside(condition)));
+        List<Scalar> conditions = new ArrayList<>(outside(flat.conditions()));
         List<Scalar> visible = new ArrayList<>(columns(apply.left(), 0, leftWidth));
         outputs.forEach(output -> visible.add(outside(output)));
-        apply.on().ifPresent(on -> conditions.add(Scalars.over(on, visible)));
-        Rel join = new Rel.Join(
-                apply.kind(),
-                apply.left(),
-                base,
-                leftWidth,
-                conditions.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(Scalars.conjunction(conditions)));
+        apply.on().ifPresent(on -> conditions.addAll(Scalars.conjuncts(Scalars.over(on, visible))));
+        Rel join = new Rel.Join(apply.kind(), apply.left(), base, leftWidth, on(conditions));
         return Optional.of(new Rel.Project(join, visible));
     }
 
@@ -276,7 +273,7 @@ final class Decorrelation {
         }
         boolean isLocal = aggregates.stream()
                 .noneMatch(a -> a.operand().map(Decorrelation::hasArgument).orElse(false));
-        if (keys.isEmpty() || !isLocal) {
+        if (keys.isEmpty() || !isLocal || canFailInOtherGroups(flat, aggregates)) {
             return Optional.empty();
         }
         Rel input = local.isEmpty()
@@ -293,6 +290,16 @@ final class Decorrelation {
             results.add(result(aggregates.get(i), leftWidth + keys.size() + i));
         }
         return Optional.of(new Grouped(join, results));
+    }
+
+    /** All groups are computed, also those that no left row matches. */
+    private boolean canFailInOtherGroups(Flat flat, List<Aggregate> aggregates) {
+        List<Scalar> conditions = outside(flat.conditions());
+        return !FallibleConditions.guarded(conditions, leftWidth).equals(conditions)
+                || aggregates.stream()
+                        .flatMap(aggregate -> aggregate.operand().stream())
+                        .anyMatch(
+                                operand -> FallibleConditions.canFail(outside(operand), leftWidth));
     }
 
     private static Scalar result(Aggregate aggregate, int index) {
