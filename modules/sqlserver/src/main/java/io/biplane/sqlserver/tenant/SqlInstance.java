@@ -22,6 +22,7 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -44,6 +45,8 @@ final class SqlInstance {
     private boolean isDraining;
     /** Whether it has a row. None is written before: its form needs the version, read first. */
     private boolean isSignedOn;
+    /** The row as this server last sent it; absent before the first write. */
+    private Optional<byte[]> lastRow = Optional.empty();
 
     SqlInstance(TenantServerSetup setup, ControlContext context, KvPort kv) {
         this.setup = setup;
@@ -89,16 +92,35 @@ final class SqlInstance {
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
         // Now, on the clock that is furthest ahead.
         Timestamp sentBy = now.plusNanos(setup.storage().maxOffsetNanos());
-        return port.send(List.of(
-                new KvRequest.Refresh(Span.of(key), sentBy),
-                new KvRequest.Put(key, record.encode(context.server().version()))));
+        byte[] row = record.encode(context.server().version());
+        lastRow = Optional.of(row);
+        return port.send(
+                List.of(new KvRequest.Refresh(Span.of(key), sentBy), new KvRequest.Put(key, row)));
     }
 
     /** Takes the row back. The answer, good or bad, ends the server. */
-    Promise<BatchReply> signOff() {
-        return kv.send(List.of(new KvRequest.Delete(
-                        SystemTables.sqlInstance(context.server().tenant(), setup.node()))))
+    Promise<?> signOff() {
+        if (lastRow.isEmpty()) {
+            return Promise.ready(true);
+        }
+        return deleteRow(lastRow.get())
                 .then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
+    }
+
+    /**
+     * Deletes the row if it equals {@code expected}. The request may arrive after this server has
+     * crashed and the next has written its row under the same key. A refusal that reaches this
+     * server shows that there is no next one yet, so the row is from another of its heartbeats.
+     */
+    private Promise<BatchReply> deleteRow(byte[] expected) {
+        Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
+        return kv.send(List.of(
+                        new KvRequest.ConditionalPut(key, expected, expected),
+                        new KvRequest.Delete(key)))
+                .flatMap(reply -> reply instanceof BatchReply.ConditionFailed failed
+                                && failed.actual().isPresent()
+                        ? deleteRow(failed.actual().get())
+                        : Promise.ready(reply));
     }
 
     /** The system's servers are known by what they say of themselves. */
