@@ -45,6 +45,11 @@ public record CopyStatement(
             return next < tokens.size() ? tokens.get(next).getText().toLowerCase(Locale.ROOT) : "";
         }
 
+        /** The next word as the value of an option, which may be in single or double quotes. */
+        private String value() {
+            return word().replaceFirst("^(['\"])(.*)\\1$", "$2");
+        }
+
         boolean take(String word) {
             boolean isNext = next < tokens.size() && word().equals(word);
             next += isNext ? 1 : 0;
@@ -161,7 +166,7 @@ public record CopyStatement(
             String name = word();
             next++;
             if (name.equals("format")) {
-                name = word();
+                name = value();
                 next++;
             }
             switch (name) {
@@ -171,9 +176,9 @@ public record CopyStatement(
                     throw SqlError.unsupported("binary COPY", "Use text or csv.", at)
                             .toException();
                 case "header" -> {
-                    boolean isOff = take("false") || take("off");
-                    boolean isSaid = isOff || take("true") || take("on");
-                    format.header(!isSaid || !isOff);
+                    boolean isOff = List.of("false", "off", "0").contains(value());
+                    next += isOff || List.of("true", "on", "1").contains(value()) ? 1 : 0;
+                    format.header(!isOff);
                 }
                 case "delimiter", "quote", "escape" -> {
                     take("as");

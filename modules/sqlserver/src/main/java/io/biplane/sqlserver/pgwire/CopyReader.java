@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Rows of a COPY from the client, whose bytes may come cut anywhere. Bytes are gathered to lines,
- * of which one in csv may hold line ends within quotes.
+ * which end in LF, CRLF or CR. A line end within csv quotes or after a backslash is data.
  */
 final class CopyReader {
     /** Ends the data in the middle of it, as files of old do. */
@@ -35,9 +35,16 @@ final class CopyReader {
     private boolean isOver;
     private Place place = Place.PLAIN;
 
+    /** The last byte of each line end; absent before the first. */
+    private Optional<Character> lineEnd = Optional.empty();
+
     /** Where the line so far ends. */
     private enum Place {
         PLAIN,
+        /** After a carriage return that ends the line, alone or with a newline that follows. */
+        RETURN,
+        /** In text format, after a backslash. */
+        BACKSLASH,
         /** Within a value in quotes. */
         QUOTED,
         /** There, and behind an escape character that is not the quote. */
@@ -51,22 +58,30 @@ final class CopyReader {
     /** Hands on the rows that are whole with these bytes; an absent value is NULL. */
     void read(byte[] bytes, Consumer<List<Optional<String>>> rows) {
         for (byte next : bytes) {
+            if (place == Place.RETURN) {
+                place = Place.PLAIN;
+                if (next != '\n') {
+                    endLine('\r', rows);
+                }
+            }
             if (next == '\n' && place == Place.PLAIN) {
-                endLine(rows);
+                endLine('\n', rows);
+            } else if (next == '\r' && place == Place.PLAIN) {
+                place = Place.RETURN;
             } else {
                 line.write(next);
-                place = format.isCsv() ? behind(next) : place;
+                place = format.isCsv() ? behind(next) : behindInText(next);
             }
         }
     }
 
     /** Hands on what stands behind the last line's end. */
     void end(Consumer<List<Optional<String>>> rows) {
-        if (place != Place.PLAIN) {
+        if (place == Place.QUOTED || place == Place.ESCAPED) {
             throw wrong("unterminated CSV quoted field");
         }
-        if (line.size() > 0) {
-            endLine(rows);
+        if (line.size() > 0 || place == Place.RETURN) {
+            takeLine(rows);
         }
     }
 
@@ -80,10 +95,30 @@ final class CopyReader {
         return place == Place.QUOTED && next == format.escape() ? Place.ESCAPED : place;
     }
 
-    private void endLine(Consumer<List<Optional<String>>> rows) {
-        String text = Utf8.decode(line.toByteArray());
+    private Place behindInText(byte next) {
+        return next == '\\' && place == Place.PLAIN ? Place.BACKSLASH : Place.PLAIN;
+    }
+
+    /**
+     * A line end unlike the first is probably data that lacks its escape; PostgreSQL refuses it
+     * too.
+     */
+    private void endLine(char last, Consumer<List<Optional<String>>> rows) {
+        if (!isOver && lineEnd.orElse(last) != last) {
+            String found = last == '\r' ? "carriage return" : "newline";
+            throw at(SqlError.of(
+                            SqlState.BAD_COPY_FILE_FORMAT, "literal " + found + " found in data"))
+                    .hint(
+                            "End all lines alike. In a value, write \\r or \\n, or in csv use quotes.")
+                    .toException();
+        }
+        lineEnd = Optional.of(last);
+        takeLine(rows);
+    }
+
+    private void takeLine(Consumer<List<Optional<String>>> rows) {
+        String content = Utf8.decode(line.toByteArray());
         line.reset();
-        String content = text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
         isOver |= content.equals(END);
         boolean isHeader = format.hasHeader() && lineNumber == 1;
         if (!isOver && !isHeader) {

@@ -54,7 +54,9 @@ final class StartupPhase implements Conversation.Phase {
 
     private Promise<Conversation.Phase> login(StartupPacket.Startup startup) {
         if (startup.isNewer() || !startup.unknownOptions().isEmpty()) {
-            ServerStream output = streams.output().begin('v').i32(0);
+            // The manual says minor version; servers send, and clients expect, the whole word.
+            ServerStream output =
+                    streams.output().begin('v').i32(StartupPacket.MAJOR_VERSION << 16);
             output.i32(startup.unknownOptions().size());
             startup.unknownOptions().forEach(output::text);
             output.end();

@@ -11,6 +11,7 @@ import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.array.ElementsKind;
 import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.VectorKind;
+import io.biplane.sql.types.json.JsonKind;
 import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.system.ObjectNames;
 import io.biplane.sql.types.system.OidKind;
@@ -71,10 +72,15 @@ public final class Types {
     /** Those above, then the arrays of each that has any. */
     private static final List<Kind> ALL = withArrays();
 
-    /** Not among all: only parameters are sent as these two. */
-    private static final Kind REAL = new RealKind();
+    /** A kind that only parameters are sent as, and the kind that they have in a statement. */
+    private record Sent(Kind declared, int oidInStatement) {}
 
-    private static final Kind REALS = new ArrayKind(REAL);
+    /** Not among all. */
+    private static final List<Sent> SENT = List.of(
+            new Sent(new RealKind(), Kind.FLOAT8.oid()),
+            new Sent(new ArrayKind(new RealKind()), Kind.FLOAT8.arrayOid()),
+            new Sent(JsonKind.JSON, JsonbKind.JSONB.oid()),
+            new Sent(new ArrayKind(JsonKind.JSON), JsonbKind.JSONB.arrayOid()));
 
     private static final TreeMap<String, Kind> BY_NAME = new TreeMap<>();
     /** Source: PostgreSQL {@code access/transam.h}, ids given by hand are below 10,000. */
@@ -137,20 +143,23 @@ public final class Types {
                 : Optional.empty();
     }
 
-    /** The same of what clients declare parameters with: FLOAT4 and its arrays, too. */
+    /** The same of what clients declare parameters with: FLOAT4, JSON and their arrays, too. */
     public static Optional<Kind> declaredWith(int oid) {
-        if (oid == REAL.oid()) {
-            return Optional.of(REAL);
-        }
-        return oid == REALS.oid() ? Optional.of(REALS) : withOid(oid);
+        return withOid(oid)
+                .or(() -> SENT.stream()
+                        .map(Sent::declared)
+                        .filter(kind -> kind.oid() == oid)
+                        .findFirst());
     }
 
     /** The kind that a parameter which is so declared has within its statement. */
     public static Kind inStatement(Kind declared) {
-        if (declared == REAL) {
-            return Kind.FLOAT8;
+        for (Sent sent : SENT) {
+            if (sent.declared() == declared) {
+                return BY_OID[sent.oidInStatement()];
+            }
         }
-        return declared == REALS ? arrayOf(Kind.FLOAT8).orElseThrow() : declared;
+        return declared;
     }
 
     /**
