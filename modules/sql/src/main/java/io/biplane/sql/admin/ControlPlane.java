@@ -29,6 +29,19 @@ public interface ControlPlane {
         return Promise.ready(true);
     }
 
+    /**
+     * Completes when each SQL server of the virtual cluster has read the descriptors again, or has
+     * lost its lease. By default there are no others.
+     */
+    default Promise<Boolean> awaitLeases() {
+        return Promise.ready(true);
+    }
+
+    /** Fails with 28000 if the session's user has been dropped. By default it exists. */
+    default Promise<Boolean> checkUser() {
+        return Promise.ready(true);
+    }
+
     /** Throws 42501 if the session may not change tables. By default it may. */
     default void checkSchemaChange() {}
 }

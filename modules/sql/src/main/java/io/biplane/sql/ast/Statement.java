@@ -166,6 +166,31 @@ public sealed interface Statement
         TEMP
     }
 
+    /** What connection pools send to reset features that a session here cannot have used. */
+    enum PoolReset implements Session {
+        SESSION_AUTHORIZATION("SET SESSION AUTHORIZATION DEFAULT", "SET"),
+        /** There are no cursors; the wire protocol closes its portals when it sees the tag. */
+        CLOSE_ALL("CLOSE ALL", "CLOSE CURSOR ALL"),
+        UNLISTEN_ALL("UNLISTEN *", "UNLISTEN");
+
+        private final String text;
+        private final String tag;
+
+        PoolReset(String text, String tag) {
+            this.text = text;
+            this.tag = tag;
+        }
+
+        /** The whole statement, with one space between tokens. */
+        public String text() {
+            return text;
+        }
+
+        public String tag() {
+            return tag;
+        }
+    }
+
     record Explain(List<ExplainOption> options, Statement statement) implements Session {}
 
     /** What EXPLAIN shows beside the plan. */

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -82,36 +83,56 @@ public final class Binder {
         throw InvariantViolation.noCase(statement);
     }
 
-    /** Checks a column's DEFAULT expression: 42703, 42804 and the like if it does not fit. */
-    public static void checkDefault(Expr expr, ColumnDescriptor column) {
-        ChangeBinder.bindDefault(expr, column);
+    /**
+     * The text to store for a column's DEFAULT expression; 42703, 42804 and the like if it does not
+     * fit.
+     */
+    public static String defaultSql(Expr expr, ColumnDescriptor column, TextSettings settings) {
+        return StoredExpressions.text(
+                expr,
+                settings,
+                (value, parameters) -> ChangeBinder.bindDefault(value, column, parameters));
     }
 
     /** The predicate of one of {@code table}'s indexes, over its columns. */
     public static Scalar indexPredicate(TableDescriptor table, String sql) {
-        return indexPredicate(table, ChangeBinder.parse(sql));
+        return indexPredicate(table, ChangeBinder.parse(sql), new Parameters(0, List.of()));
     }
 
-    private static Scalar indexPredicate(TableDescriptor table, Expr expr) {
+    private static Scalar indexPredicate(TableDescriptor table, Expr expr, Parameters parameters) {
         Scope scope = Scope.of(table, table.name());
         AggregateCollector aggregates = AggregateCollector.none("index predicates");
-        return new ExprBinder(scope, new Parameters(0, List.of()), aggregates)
-                .condition(expr, "WHERE");
+        return new ExprBinder(scope, parameters, aggregates).condition(expr, "WHERE");
     }
 
-    /** Checks the predicate of an index: 42703, 42804 and the like if it does not fit. */
-    public static void checkIndexPredicate(Expr expr, TableDescriptor table) {
-        boolean isFixed = !Scalars.any(
-                indexPredicate(table, expr),
+    /**
+     * The text to store for the predicate of an index; 42703, 42804 and the like if it does not
+     * fit.
+     */
+    public static String indexPredicateSql(
+            Expr expr, TableDescriptor table, TextSettings settings) {
+        String sql = StoredExpressions.text(
+                expr, settings, (where, parameters) -> indexPredicate(table, where, parameters));
+        Scalar stored = indexPredicate(table, sql);
+        SqlError mutable = SqlError.of(
+                        SqlState.INVALID_OBJECT_DEFINITION,
+                        "functions in index predicate must be marked IMMUTABLE")
+                .at(expr.position());
+        if (Scalars.any(
+                stored,
                 node -> node instanceof Scalar.Now
                         || node instanceof Scalar.RowId
-                        || Evaluator.isOfSession(node));
-        if (!isFixed) {
-            throw new SqlException(
-                    SqlState.INVALID_OBJECT_DEFINITION,
-                    "functions in index predicate must be marked IMMUTABLE",
-                    expr.position());
+                        || Evaluator.isOfSession(node))) {
+            throw mutable.toException();
         }
+        // Casts of constants are folded, so their dependence on the session shows only in the
+        // value.
+        if (!stored.equals(indexPredicate(table, expr, new Parameters(0, List.of(), settings)))) {
+            throw mutable.hint("Write the constant in the type of its column, for example"
+                            + " TIMESTAMPTZ '2026-01-01 12:00+01'.")
+                    .toException();
+        }
+        return sql;
     }
 
     /** An expression without columns and placeholders as a value of {@code type}; for EXECUTE. */

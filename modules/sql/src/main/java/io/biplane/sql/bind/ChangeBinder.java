@@ -160,7 +160,7 @@ final class ChangeBinder {
         if (column.defaultSql().isEmpty()) {
             return new Scalar.Constant(Null.NULL, column.type().base());
         }
-        return bindDefault(parse(column.defaultSql().get()), column);
+        return bindDefault(parse(column.defaultSql().get()), column, context.parameters());
     }
 
     /** An expression that a descriptor holds as text. */
@@ -171,11 +171,10 @@ final class ChangeBinder {
         return ((Query.Value) block.projection().items().get(0)).expr();
     }
 
-    /** A DEFAULT expression: no columns, no placeholders, assignable to {@code column}. */
-    static Scalar bindDefault(Expr expr, ColumnDescriptor column) {
-        Parameters none = new Parameters(0, List.of());
-        ExprBinder exprs =
-                new ExprBinder(Scope.EMPTY, none, AggregateCollector.none("DEFAULT expressions"));
+    /** A DEFAULT expression: no columns, assignable to {@code column}. */
+    static Scalar bindDefault(Expr expr, ColumnDescriptor column, Parameters parameters) {
+        ExprBinder exprs = new ExprBinder(
+                Scope.EMPTY, parameters, AggregateCollector.none("DEFAULT expressions"));
         return exprs.coercion().assign(exprs.bind(expr), column, expr.position());
     }
 

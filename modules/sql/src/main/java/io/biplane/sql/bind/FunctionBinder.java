@@ -47,7 +47,7 @@ final class FunctionBinder {
                     call.position());
         }
         return switch (call.name()) {
-            case "now", "current_timestamp", "transaction_timestamp", "statement_timestamp" ->
+            case "now", "current_timestamp", "transaction_timestamp" ->
                 noArguments(call, new Scalar.Now(SqlType.TIMESTAMPTZ));
             case "current_date" -> noArguments(call, today());
             case "unique_rowid" -> noArguments(call, Scalar.RowId.ROW_ID);

@@ -3,6 +3,7 @@ package io.biplane.sql.bind;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -64,6 +65,24 @@ public final class TableNames {
                 SqlState.UNDEFINED_TABLE,
                 "relation \"" + String.join(".", name.parts()) + "\" does not exist",
                 name.position());
+    }
+
+    /**
+     * Refuses a name for a new table that does not lead to schema public: 3D000, 3F000, 42501.
+     *
+     * @param searchPath the schemas of {@code search_path} that exist
+     */
+    public static void checkCreatable(TableName name, List<String> searchPath) {
+        if (name.parts().size() == 1 && !searchPath.contains(SCHEMA)) {
+            throw SqlError.of(
+                            SqlState.INVALID_SCHEMA_NAME,
+                            "no schema has been selected to create in")
+                    .at(name.position())
+                    .hint("Add public to search_path, or qualify the name as public." + name.table()
+                            + ".")
+                    .toException();
+        }
+        checkQualifiers(name);
     }
 
     /** Refuses databases and schemas there are not: 3D000, 3F000. */

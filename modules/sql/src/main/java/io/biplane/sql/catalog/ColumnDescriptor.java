@@ -17,4 +17,8 @@ public record ColumnDescriptor(
         SqlType type,
         boolean isNullable,
         boolean isHidden,
-        Optional<String> defaultSql) {}
+        Optional<String> defaultSql) {
+    public ColumnDescriptor withDefault(String sql) {
+        return new ColumnDescriptor(id, name, type, isNullable, isHidden, Optional.of(sql));
+    }
+}

@@ -8,6 +8,7 @@ import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
@@ -22,7 +23,13 @@ import java.util.Optional;
 
 /** Reads and writes descriptors within a transaction. Stateless but for the tenant's prefix. */
 public final class CatalogStore {
+    /** Our choice: each SQL server reads all descriptors in one batch, every second. */
+    public static final int TABLES_MAX = 10_000;
+
     private static final int PAGE_ROWS = 1_000;
+
+    /** In the namespace, in place of a table id: the last table of that name was dropped. */
+    private static final long DROPPED = 0;
 
     private final Key tenantPrefix;
 
@@ -62,22 +69,46 @@ public final class CatalogStore {
         }
     }
 
-    /** The id of the table called {@code name}, if there is one. */
-    Promise<Optional<Long>> tableId(KvTransaction transaction, String name) {
-        return transaction
-                .get(List.of(CatalogKeys.namespace(tenantPrefix, name)))
-                .map(values -> values.get(0).map(CatalogStore::number));
+    /**
+     * What the namespace holds for a name.
+     *
+     * @param tableId of the table that has the name
+     * @param mayBeLeased whether another transaction has dropped a table of that name
+     */
+    record NameEntry(Optional<Long> tableId, boolean mayBeLeased) {}
+
+    Promise<NameEntry> name(KvTransaction transaction, String name) {
+        Key key = CatalogKeys.namespace(tenantPrefix, name);
+        return transaction.get(List.of(key)).map(values -> {
+            Optional<Long> id = values.get(0).map(CatalogStore::number);
+            return id.equals(Optional.of(DROPPED))
+                    ? new NameEntry(Optional.empty(), !transaction.buffersValueIn(Span.of(key)))
+                    : new NameEntry(id, false);
+        });
     }
 
-    /** Takes the next table id. */
+    /** Takes the next table id; fails with 54000 if there are {@link #TABLES_MAX} tables. */
     Promise<Long> allocateId(KvTransaction transaction) {
         Key counter = CatalogKeys.nextTableId(tenantPrefix);
-        return transaction.get(List.of(counter)).map(values -> {
+        return transaction.get(List.of(counter)).flatMap(values -> {
             long id =
                     values.get(0).map(CatalogStore::number).orElse(KeyEncoding.FIRST_USER_TABLE_ID);
             transaction.put(counter, bytes(id + 1));
-            return id;
+            boolean mayBeFull = id - KeyEncoding.FIRST_USER_TABLE_ID >= TABLES_MAX;
+            return mayBeFull
+                    ? load(transaction).then(CatalogStore::checkRoom).map(catalog -> id)
+                    : Promise.ready(id);
         });
+    }
+
+    private static void checkRoom(CatalogSnapshot catalog) {
+        if (catalog.tables().size() >= TABLES_MAX) {
+            throw SqlError.of(
+                            SqlState.PROGRAM_LIMIT_EXCEEDED,
+                            "a virtual cluster can have at most " + TABLES_MAX + " tables")
+                    .hint("Drop a table, or use another virtual cluster.")
+                    .toException();
+        }
     }
 
     void create(KvTransaction transaction, TableDescriptor table) {
@@ -132,7 +163,7 @@ public final class CatalogStore {
     }
 
     void drop(KvTransaction transaction, long tableId, String name) {
-        transaction.delete(CatalogKeys.namespace(tenantPrefix, name));
+        transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
     }
 

@@ -11,6 +11,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.style.TextSettings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,11 @@ final class IndexDefinitions {
      * {@code table} with the index, for queries to use or not; 42703, 42701, 42P07 or 0A000 if it
      * cannot be.
      */
-    static TableDescriptor add(TableDescriptor table, IndexDefinition index, boolean isReadable) {
+    static TableDescriptor add(
+            TableDescriptor table,
+            IndexDefinition index,
+            boolean isReadable,
+            TextSettings settings) {
         List<IndexDescriptor.Column> columns = new ArrayList<>();
         for (IndexColumn column : index.columns()) {
             int ordinal = ordinal(table, column.name());
@@ -47,14 +52,13 @@ final class IndexDefinitions {
                     "index with name \"" + name + "\" already exists",
                     index.name().map(Name::position).orElse(index.position()));
         }
-        index.where().ifPresent(where -> Binder.checkIndexPredicate(where, table));
         return table.with(new IndexDescriptor(
                 table.nextIndexId(),
                 name,
                 columns,
                 stored,
                 index.isUnique(),
-                index.where().map(Unparser::unparse),
+                index.where().map(where -> Binder.indexPredicateSql(where, table, settings)),
                 isReadable));
     }
 

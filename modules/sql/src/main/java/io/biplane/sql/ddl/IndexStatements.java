@@ -12,6 +12,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.style.TextSettings;
 
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,8 @@ final class IndexStatements {
         this.looks = looks;
     }
 
-    Promise<String> create(Statement.CreateIndex create, KvTransaction transaction) {
+    Promise<String> create(
+            Statement.CreateIndex create, KvTransaction transaction, TextSettings settings) {
         return store.load(transaction).flatMap(catalog -> {
             TableDescriptor table =
                     TableNames.changed(TableNames.resolve(catalog, create.table()), create.table());
@@ -70,7 +72,8 @@ final class IndexStatements {
                 there.filter(index -> !index.isReadable()).ifPresent(index -> adopt(table, index));
                 return Promise.ready("CREATE INDEX");
             }
-            TableDescriptor changed = IndexDefinitions.add(table, create.index(), looks.isEmpty());
+            TableDescriptor changed =
+                    IndexDefinitions.add(table, create.index(), looks.isEmpty(), settings);
             IndexDescriptor added = changed.indexes().get(changed.indexes().size() - 1);
             return change(transaction, table, changed, "CREATE INDEX")
                     .then(tag -> isHalfDone(changed, added, true));

@@ -168,15 +168,16 @@ public final class SchemaStatements {
     }
 
     /** Buffers a change within {@code transaction}; the command tag. */
-    public Promise<String> change(Statement.Schema statement, KvTransaction transaction) {
+    public Promise<String> change(
+            Statement.Schema statement, KvTransaction transaction, SchemaSession session) {
         if (statement instanceof Statement.CreateTable create) {
-            return create(create, transaction);
+            return create(create, transaction, session);
         }
         if (statement instanceof Statement.DropTable drop) {
             return drop(drop, 0, transaction);
         }
         if (statement instanceof Statement.CreateIndex create) {
-            return indexes.create(create, transaction);
+            return indexes.create(create, transaction, session.settings());
         }
         if (statement instanceof Statement.DropIndex drop) {
             return indexes.drop(drop, transaction);
@@ -189,22 +190,27 @@ public final class SchemaStatements {
         return store.load(transaction);
     }
 
-    private Promise<String> create(Statement.CreateTable create, KvTransaction transaction) {
+    private Promise<String> create(
+            Statement.CreateTable create, KvTransaction transaction, SchemaSession session) {
         TableName name = create.name();
-        TableNames.checkQualifiers(name);
-        TableDefinitions.describe(create, 0);
-        return store.tableId(transaction, name.table()).flatMap(existing -> {
-            if (existing.isPresent() && create.isIfNotExists()) {
+        TableNames.checkCreatable(name, session.searchPath());
+        TableDefinitions.describe(create, 0, session.settings());
+        return store.name(transaction, name.table()).flatMap(entry -> {
+            if (entry.tableId().isPresent() && create.isIfNotExists()) {
                 return Promise.ready("CREATE TABLE");
             }
-            if (existing.isPresent()) {
+            if (entry.tableId().isPresent()) {
                 throw new SqlException(
                         SqlState.DUPLICATE_TABLE,
                         "relation \"" + name.table() + "\" already exists",
                         name.position());
             }
-            return store.allocateId(transaction).map(id -> {
-                store.create(transaction, TableDefinitions.describe(create, id));
+            // A server that has not seen the drop would resolve the name to the old table, and
+            // acknowledge writes that nobody can read.
+            Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
+            return free.flatMap(released -> store.allocateId(transaction)).map(id -> {
+                store.create(
+                        transaction, TableDefinitions.describe(create, id, session.settings()));
                 made.add(id);
                 return "CREATE TABLE";
             });
@@ -217,7 +223,8 @@ public final class SchemaStatements {
         }
         TableName name = drop.names().get(index);
         TableNames.checkQualifiers(name);
-        return store.tableId(transaction, name.table()).flatMap(id -> {
+        return store.name(transaction, name.table()).flatMap(entry -> {
+            Optional<Long> id = entry.tableId();
             if (id.isEmpty() && !drop.isIfExists()) {
                 throw TableNames.undefined(name);
             }

@@ -1,6 +1,5 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
@@ -10,6 +9,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.TypeNames;
 
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class TableDefinitions {
      * The descriptor of the table that {@code create} describes; 42701, 42703, 42804 and so on if
      * it cannot be.
      */
-    static TableDescriptor describe(Statement.CreateTable create, long id) {
+    static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
         if (create.columns().size() > COLUMNS_MAX) {
             throw new SqlException(
@@ -44,7 +44,7 @@ final class TableDefinitions {
                         "duplicate column name: \"" + definition.name().text() + "\"",
                         definition.name().position());
             }
-            columns.add(column(definition, columns.size() + 1, create.primaryKey()));
+            columns.add(column(definition, columns.size() + 1, create.primaryKey(), settings));
         }
         List<Integer> keyOrdinals = keyOrdinals(create, columns);
         if (keyOrdinals.isEmpty()) {
@@ -60,13 +60,16 @@ final class TableDefinitions {
         TableDescriptor table =
                 new TableDescriptor(id, 1, create.name().table(), columns, keyOrdinals);
         for (Statement.IndexDefinition index : create.indexes()) {
-            table = IndexDefinitions.add(table, index, true);
+            table = IndexDefinitions.add(table, index, true, settings);
         }
         return table;
     }
 
     private static ColumnDescriptor column(
-            Statement.ColumnDefinition definition, int id, List<Name> primaryKey) {
+            Statement.ColumnDefinition definition,
+            int id,
+            List<Name> primaryKey,
+            TextSettings settings) {
         String name = definition.name().text();
         boolean isKey = primaryKey.stream().anyMatch(key -> key.text().equals(name));
         ColumnDescriptor column = new ColumnDescriptor(
@@ -75,13 +78,11 @@ final class TableDefinitions {
                 TypeNames.resolve(definition.type()),
                 !definition.isNotNull() && !isKey,
                 false,
-                definition.defaultValue().map(TableDefinitions::text));
-        definition.defaultValue().ifPresent(value -> Binder.checkDefault(value, column));
-        return column;
-    }
-
-    private static String text(Expr expr) {
-        return Unparser.unparse(expr);
+                Optional.empty());
+        return definition
+                .defaultValue()
+                .map(value -> column.withDefault(Binder.defaultSql(value, column, settings)))
+                .orElse(column);
     }
 
     private static List<Integer> keyOrdinals(

@@ -39,6 +39,13 @@ public final class SqlParser {
         CommonTokenStream tokens = new CommonTokenStream(lexer);
         tokens.fill();
         NestingLimit.check(tokens.getTokens());
+        String fingerprint = fingerprint(tokens.getTokens());
+        // Not in the grammar: as keywords, CLOSE and the others would stop being bare aliases.
+        for (Statement.PoolReset reset : Statement.PoolReset.values()) {
+            if (reset.text().equalsIgnoreCase(fingerprint)) {
+                return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint);
+            }
+        }
         UnsupportedStatements.check(tokens.getTokens());
         BiplaneSqlParser.SingleStatementContext tree = parseTree(tokens);
         AstBuilder builder = new AstBuilder();
@@ -48,7 +55,7 @@ public final class SqlParser {
                 statement,
                 tokens.size() - 1,
                 isOuter ? 0 : builder.placeholderCount(),
-                fingerprint(tokens.getTokens()));
+                fingerprint);
     }
 
     /** Source: CockroachDB prints constants and placeholders of a fingerprint as {@code _}. */

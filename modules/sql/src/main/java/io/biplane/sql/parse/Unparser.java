@@ -215,6 +215,9 @@ public final class Unparser {
             return "DEALLOCATE "
                     + deallocate.name().map(name -> name(name.text())).orElse("ALL");
         }
+        if (session instanceof Statement.PoolReset reset) {
+            return reset.text();
+        }
         if (session instanceof Statement.Discard discard) {
             return "DISCARD " + discard;
         }

@@ -56,7 +56,7 @@ record Procedure(long oid, String name, List<Long> arguments, long result, Sort 
                             overload.function().result(),
                             Sort.OF_SESSION));
         }
-        for (String name : List.of("now", "transaction_timestamp", "statement_timestamp")) {
+        for (String name : List.of("now", "transaction_timestamp")) {
             add(name, List.of(), SqlType.TIMESTAMPTZ, Sort.OF_SESSION);
         }
         add("unique_rowid", List.of(), SqlType.INT8, Sort.OF_SESSION);

@@ -1,12 +1,14 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.types.style.ClientEncoding;
+
 import java.util.List;
 import java.util.Optional;
 
 /** Rows about the virtual cluster as a whole: databases, schemas, variables, descriptions. */
 final class ServerRows {
     /** UTF8 among PostgreSQL's encodings. Source: {@code pg_wchar.h}. */
-    static final int UTF8 = 6;
+    static final int UTF8 = (int) ClientEncoding.UTF8.id();
 
     /** A database; ids as CockroachDB's. */
     record Database(long oid, String name, String description) {}

@@ -21,6 +21,9 @@ public interface SessionFacts {
     /** Microseconds since 1970-01-01 UTC. */
     long nowMicros();
 
+    /** When the running statement began, in microseconds since 1970-01-01 UTC. */
+    long statementStartMicros();
+
     /** What {@code version()} says. */
     String version();
 

@@ -156,6 +156,15 @@ public final class SystemCatalog implements CatalogNames {
      * @param isWhole with the one that is searched first unless it is named
      */
     List<String> searchPath(boolean isWhole) {
+        List<String> path = new ArrayList<>(searchPath(facts));
+        if (isWhole && !path.contains(CatalogTables.CATALOG_SCHEMA)) {
+            path.add(0, CatalogTables.CATALOG_SCHEMA);
+        }
+        return path;
+    }
+
+    /** The schemas of a session's {@code search_path} that exist. */
+    public static List<String> searchPath(SessionFacts facts) {
         List<String> path = new ArrayList<>();
         for (String item : facts.variable("search_path").split(",")) {
             String name =
@@ -163,9 +172,6 @@ public final class SystemCatalog implements CatalogNames {
             if (ServerRows.schemaOid(name).isPresent() && !path.contains(name)) {
                 path.add(name);
             }
-        }
-        if (isWhole && !path.contains(CatalogTables.CATALOG_SCHEMA)) {
-            path.add(0, CatalogTables.CATALOG_SCHEMA);
         }
         return path;
     }

@@ -5,9 +5,12 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.style.ClientEncoding;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,6 +61,11 @@ final class SystemFunctions {
         BODIES.put("current_setting", (c, a) -> setting(c, a));
         BODIES.put("current_user", (c, a) -> c.facts().user());
         BODIES.put("session_user", (c, a) -> c.facts().user());
+        // No function takes an advisory lock, so none is held. There is no type void.
+        BODIES.put("pg_advisory_unlock_all", (c, a) -> "");
+        BODIES.put(
+                "statement_timestamp",
+                (c, a) -> c.facts().statementStartMicros() - TimestampText.EPOCH_MICROS);
         BODIES.put("pg_backend_pid", (c, a) -> c.facts().backendId());
         BODIES.put("pg_client_encoding", (c, a) -> c.facts().variable("client_encoding"));
         BODIES.put("pg_is_in_recovery", (c, a) -> false);
@@ -65,16 +73,20 @@ final class SystemFunctions {
         BODIES.put("pg_my_temp_schema", (c, a) -> 0L);
         BODIES.put("set_config", SystemFunctions::setConfig);
         BODIES.put("version", (c, a) -> c.facts().version());
-        BODIES.put("pg_char_to_encoding", (c, a) -> isUtf8((String) a[0]) ? utf8() : -1L);
-        BODIES.put("pg_encoding_to_char", (c, a) -> a[0].equals(utf8()) ? "UTF8" : "");
+        BODIES.put(
+                "pg_char_to_encoding",
+                (c, a) -> ClientEncoding.named((String) a[0])
+                        .map(ClientEncoding::id)
+                        .orElse(-1L));
+        BODIES.put("pg_encoding_to_char", (c, a) -> encodingName((Long) a[0]));
     }
 
-    private static Long utf8() {
-        return (long) ServerRows.UTF8;
-    }
-
-    private static boolean isUtf8(String name) {
-        return name.replace("-", "").equalsIgnoreCase("utf8");
+    private static String encodingName(long id) {
+        return Arrays.stream(ClientEncoding.values())
+                .filter(encoding -> encoding.id() == id)
+                .map(ClientEncoding::name)
+                .findFirst()
+                .orElse("");
     }
 
     /** With a second argument that is true, an unknown variable is no error. */

@@ -104,8 +104,7 @@ final class QueryRunner {
         checkSafe(request.statement());
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {
-            long nowMicros = server.environment().nowMicros();
-            Run run = new Run(request, parameters, nowMicros, work, statistics);
+            Run run = new Run(request, parameters, view.statementStartMicros(), work, statistics);
             return attempt(run, new Attempt(0, connection.uncertainTo()));
         }
         Run run = new Run(request, parameters, open.get().startMicros(), work, statistics);

@@ -4,6 +4,7 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.SchemaSession;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.ddl.SchemaStatements.Finish;
 import io.biplane.sql.ddl.SchemaStatements.Finishing;
@@ -18,6 +19,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.pgcatalog.SystemCatalog;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.Optional;
@@ -36,6 +38,7 @@ final class SchemaRunner {
     private final KvConnection connection;
     private final ControlPlane controlPlane;
     private final TransactionScope transaction;
+    private final SessionContext view;
     private final SessionVariables variables;
     private final PlanSource plans;
     private final StatementBounds bounds;
@@ -44,20 +47,28 @@ final class SchemaRunner {
             TenantSql server,
             SessionPorts ports,
             TransactionScope transaction,
-            SessionVariables variables,
+            SessionContext view,
             PlanSource plans,
             StatementBounds bounds) {
         this.server = server;
         this.connection = ports.kv();
         this.controlPlane = ports.controlPlane();
         this.transaction = transaction;
-        this.variables = variables;
+        this.view = view;
+        this.variables = view.sessionVariables();
         this.plans = plans;
         this.bounds = bounds;
     }
 
     private SchemaStatements statements() {
         return new SchemaStatements(server.catalogStore(), transaction.madeTables());
+    }
+
+    private SchemaSession session() {
+        return new SchemaSession(
+                variables.textSettings(),
+                SystemCatalog.searchPath(view),
+                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()));
     }
 
     Promise<StatementResult> run(Statement.Schema statement, WorkCounters work) {
@@ -78,7 +89,7 @@ final class SchemaRunner {
         }
         KvTransaction kv = new CountingTransaction(open.get().kv(), bounds.resources(work));
         return statements()
-                .change(statement, kv)
+                .change(statement, kv, session())
                 .flatMap(tag -> statements().catalog(kv).map(catalog -> {
                     transaction.catalogChanged(catalog, SchemaStatements.isReplacing(statement));
                     return StatementResult.done(tag, work);
@@ -93,7 +104,7 @@ final class SchemaRunner {
                 server.catalogStore(), table -> bounds.cancellation().orCancelled(isEmpty(table)));
         Promise<String> changing;
         try {
-            changing = statements.change(statement, kv);
+            changing = statements.change(statement, kv, session());
         } catch (SqlException failure) {
             changing = Promise.failed(failure.error());
         }

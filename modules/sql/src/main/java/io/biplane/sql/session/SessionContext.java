@@ -28,6 +28,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     private final PreparedStatements prepared;
     private final long backendId;
     private Optional<SystemCatalog> catalog = Optional.empty();
+    private long statementStartMicros;
 
     SessionContext(
             TenantSql server,
@@ -43,6 +44,16 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     SessionVariables sessionVariables() {
         return variables;
+    }
+
+    /** Reads the clock for the statement that begins. */
+    void beginStatement() {
+        statementStartMicros = nowMicros();
+    }
+
+    @Override
+    public long statementStartMicros() {
+        return statementStartMicros;
     }
 
     /** From now on {@code snapshot} is what there is. */

@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.invariant.Invariant;
+import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
@@ -44,6 +45,7 @@ public final class SqlSession {
     private final SessionContext view;
     private final TransactionScope transaction = new TransactionScope();
     private final PreparedStatements prepared = new PreparedStatements();
+    private final ControlPlane controlPlane;
     private final StatementRunner runner;
     private final StatementBounds bounds;
     private final List<Notice> notices = new ArrayList<>();
@@ -69,6 +71,8 @@ public final class SqlSession {
                 new StatementBounds(server.memory(), server.limits().batchRows(), ports.yielding());
         this.settings = new SettingStatements(variables, transaction);
         this.view = new SessionContext(server, variables, settings, prepared);
+        variables.release(view.release());
+        this.controlPlane = ports.controlPlane();
         this.runner = new StatementRunner(server, ports, transaction, view, bounds);
     }
 
@@ -238,7 +242,7 @@ public final class SqlSession {
         return start(
                 work,
                 () -> transaction.isOfBatch()
-                        ? runner.commit(work)
+                        ? ifUserExists(() -> runner.commit(work))
                         : Promise.ready(StatementResult.done("", work)));
     }
 
@@ -349,6 +353,7 @@ public final class SqlSession {
         }
         isBusy = true;
         notices.clear();
+        view.beginStatement();
         bounds.begin(variables.workmemBytes());
         Promise<StatementResult> running;
         try {
@@ -371,7 +376,20 @@ public final class SqlSession {
         return server.planCache().parse(sql, work);
     }
 
+    /** Runs {@code start} unless the session's user has been dropped. */
+    private Promise<StatementResult> ifUserExists(Start start) {
+        Promise<Boolean> checked = controlPlane.checkUser();
+        return checked.isComplete() && checked.outcome() instanceof Promise.Success<Boolean>
+                ? start.run()
+                : bounds.cancellation().orCancelled(checked).flatMap(exists -> start.run());
+    }
+
     private Promise<StatementResult> dispatch(
+            PreparedStatements.Prepared current, List<?> parameters, WorkCounters work) {
+        return ifUserExists(() -> run(current, parameters, work));
+    }
+
+    private Promise<StatementResult> run(
             PreparedStatements.Prepared current, List<?> parameters, WorkCounters work) {
         Statement statement = current.parsed().statement();
         if (!(statement instanceof Statement.Execute)) {
@@ -398,6 +416,9 @@ public final class SqlSession {
         }
         if (statement instanceof Statement.Deallocate deallocate) {
             return Promise.ready(StatementResult.done(prepared.deallocate(deallocate), work));
+        }
+        if (statement instanceof Statement.PoolReset reset) {
+            return Promise.ready(StatementResult.done(reset.tag(), work));
         }
         if (statement instanceof Statement.Discard discard) {
             return Promise.ready(discard(discard, work));
@@ -463,6 +484,6 @@ public final class SqlSession {
         PlanSource.checkColumns(described, statement.description().columns());
         List<Object> values =
                 runner.constants(execute.arguments(), statement.description().parameterTypes());
-        return dispatch(statement, values, work);
+        return run(statement, values, work);
     }
 }

@@ -64,7 +64,7 @@ final class StatementRunner {
         this.bounds = bounds;
         this.plans = new PlanSource(server, connection, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, bounds);
-        this.schema = new SchemaRunner(server, ports, transaction, variables, plans, bounds);
+        this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds);
     }
 
     Promise<StatementResult> run(
@@ -176,7 +176,7 @@ final class StatementRunner {
         transaction.begin(new TransactionScope.Open(
                 connection.begin(new TxnOptions(isReadOnly, false, 0)),
                 isReadOnly,
-                server.environment().nowMicros(),
+                view.statementStartMicros(),
                 isOfBatch));
     }
 

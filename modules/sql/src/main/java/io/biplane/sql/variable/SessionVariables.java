@@ -81,7 +81,7 @@ public final class SessionVariables {
                 "client_encoding|UTF8|ENCODING",
                 "client_min_messages|notice|WORD|debug5,debug4,debug3,debug2,debug1,log,notice,warning,error",
                 "copy_from_atomic_enabled|on|BOOLEAN",
-                "crdb_version|Biplane|READ_ONLY",
+                "crdb_version||READ_ONLY",
                 "database|defaultdb|TEXT",
                 "datestyle|ISO, MDY|DATE_STYLE",
                 "default_table_access_method|heap|WORD|heap",
@@ -269,6 +269,11 @@ public final class SessionVariables {
             outcomes = Optional.empty();
             used = used(text());
         }
+    }
+
+    /** Sets {@code crdb_version}, in which drivers look for a release such as {@code v25.2.0}. */
+    public void release(String release) {
+        values.put("crdb_version", "CockroachDB " + release + " (simulated by Biplane)");
     }
 
     /** What {@code is_superuser} says; before the session's first statement. */

@@ -5,6 +5,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
+import io.biplane.sql.types.style.ClientEncoding;
 
 import java.util.List;
 import java.util.Locale;
@@ -71,11 +72,10 @@ enum VariableType {
                 check(words.contains(lower), variable, value, demand);
                 yield lower;
             }
-            case ENCODING -> {
-                boolean isUtf8 = lower.replace("-", "").equals("utf8") || lower.equals("unicode");
-                check(isUtf8, variable, value, "must be UTF8");
-                yield "UTF8";
-            }
+            case ENCODING ->
+                ClientEncoding.named(value)
+                        .orElseThrow(() -> invalid(variable, value, "must be UTF8"))
+                        .name();
             case ISOLATION -> {
                 if (!lower.equals("serializable")) {
                     throw Unsupported.ISOLATION_LEVEL.at(variable.position()).toException();

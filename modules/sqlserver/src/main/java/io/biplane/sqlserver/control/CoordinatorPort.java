@@ -52,8 +52,8 @@ public interface CoordinatorPort {
     }
 
     /**
-     * A descriptor has been replaced: as {@link RefreshOwn}, and answered when each of these
-     * servers has read it or lost its lease. Source: CockroachDB
+     * A descriptor has been replaced, or a user dropped: as {@link RefreshOwn}, and answered when
+     * each of these servers has read it or lost its lease. Source: CockroachDB
      * {@code lease.Manager.WaitForOneVersion}.
      *
      * @param virtualCluster its name, for the trace

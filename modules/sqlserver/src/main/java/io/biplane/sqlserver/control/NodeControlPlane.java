@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.base.id.NodeId;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
@@ -11,7 +10,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.UserRecord;
 
-import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A session's handle on the control plane of its node: carries each statement out with that
@@ -20,9 +19,15 @@ import java.util.TreeMap;
 public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
     private final ControlContext context;
+    private final Supplier<Promise<Boolean>> userCheck;
 
-    /** The handle of the session that the context belongs to. */
-    public NodeControlPlane(ControlContext context) {
+    /**
+     * The handle of the session that the context belongs to.
+     *
+     * @param userCheck implements {@link #checkUser}
+     */
+    public NodeControlPlane(ControlContext context, Supplier<Promise<Boolean>> userCheck) {
+        this.userCheck = userCheck;
         this.context = context;
     }
 
@@ -42,31 +47,27 @@ public final class NodeControlPlane
 
     @Override
     public Promise<Boolean> tellOfTables(boolean hasReplaced) {
-        Promise<CoordinatorPort.Request> request =
-                hasReplaced ? leases() : Promise.ready(CoordinatorPort.RefreshOwn.INSTANCE);
-        return request.flatMap(context.coordinator()::ask).map(refusal -> true);
+        return hasReplaced
+                ? LeaseHolders.awaitAfter("the schema change", context)
+                : context.coordinator()
+                        .ask(CoordinatorPort.RefreshOwn.INSTANCE)
+                        .map(refusal -> true);
+    }
+
+    @Override
+    public Promise<Boolean> awaitLeases() {
+        return LeaseHolders.await(context);
+    }
+
+    @Override
+    public Promise<Boolean> checkUser() {
+        return userCheck.get();
     }
 
     @Override
     public void checkSchemaChange() {
         SettingRules.checkSchemaChange(
                 context.server().tenant().isSystem(), context.server().settings());
-    }
-
-    /** Read after the change: who renews its lease later reads the change with it. */
-    private Promise<CoordinatorPort.Request> leases() {
-        return Transactions.run(
-                        context.kv(), reads -> VersionStatements.liveInstances(context, reads))
-                .<CoordinatorPort.Request>map(instances -> {
-                    TreeMap<NodeId, Long> leases = new TreeMap<>();
-                    instances.forEach((node, row) -> leases.put(node, row.expiresAtNanos()));
-                    return new CoordinatorPort.WaitForOneVersion(
-                            context.server().name(), leases);
-                })
-                .recover(error -> Promise.failed(SqlError.of(
-                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                        "the schema change is stored, and some servers may not know of it: "
-                                + error.message())));
     }
 
     /** Whether somebody may do everything without being looked up. */

@@ -54,7 +54,10 @@ final class UserStatements {
         } else if (statement instanceof UserStatement.AlterUser alter) {
             return change(context, (rows, users) -> alter(context, rows, users, alter));
         } else if (statement instanceof UserStatement.DropUser drop) {
-            return change(context, (rows, users) -> drop(context, rows, users, drop));
+            // Servers learn from their next read that the user's sessions have to end.
+            return change(context, (rows, users) -> drop(context, rows, users, drop))
+                    .flatMap(done ->
+                            LeaseHolders.awaitAfter("the change", context).map(read -> done));
         } else if (statement instanceof UserStatement.ChangeMembers members) {
             return change(context, (rows, users) -> changeMembers(context, rows, users, members));
         }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -102,6 +103,9 @@ final class ClientSession {
     /** Keeps the names of statements as the session has them, also after SQL has changed them. */
     private void remember(SessionCall call, CallReply reply) {
         String tag = reply.result().commandTag();
+        if (tag.equals(Statement.PoolReset.CLOSE_ALL.tag())) {
+            portals.clear();
+        }
         if (tag.equals("DEALLOCATE ALL") || tag.equals("DISCARD ALL")) {
             own.clear();
         } else if (tag.equals("DEALLOCATE")) {

@@ -20,6 +20,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
@@ -39,6 +40,7 @@ import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The actor around one SQL session. Its state: what waits its turn, and whether it drains. A
@@ -66,18 +68,22 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     private final StatementLog log;
     /** Empty before the first. */
     private Optional<StatementId> latest = Optional.empty();
+    /** Present once a statement has found that the user is dropped, which ends the session. */
+    private Optional<SqlError> fatal = Optional.empty();
 
     /**
      * Who is at the other end.
      *
      * @param name for traces
      * @param user who it is
+     * @param userCheck fails with 28000 once the user is dropped; may read over the given port
      * @param events where the session tells of its end
      * @param connected called when the session stands
      */
     public record Client(
             String name,
             String user,
+            Function<KvPort, Promise<Boolean>> userCheck,
             ActorRef<SessionProtocol.Event> events,
             Consumer<ActorRef<SessionProtocol.Command>> connected) {}
 
@@ -111,10 +117,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 statement -> services().reached(SqlStage.COORDINATE, question, statement)));
         ControlContext control = new ControlContext(client.user(), kv, coordinator, setup.server());
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
-        this.session = setup.sql()
-                .openSession(
-                        client.user(),
-                        new SessionPorts(kv, flows, new NodeControlPlane(control), turns));
+        NodeControlPlane plane =
+                new NodeControlPlane(control, () -> client.userCheck().apply(kv));
+        this.session =
+                setup.sql().openSession(client.user(), new SessionPorts(kv, flows, plane, turns));
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
         session.setVariable("distsql", DISTSQL.in(settings));
@@ -222,6 +228,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** Starts what waits, as long as nothing runs; ends when draining and nothing is open. */
     private Behavior<SessionProtocol.Command> proceed() {
         while (true) {
+            if (fatal.isPresent()) {
+                return onEnd(
+                        new SessionProtocol.End(fatal.get().code(), fatal.get().message()));
+            }
             boolean isAtRest = session.isAtRest() && !hasUnfinished();
             StatementQueue.Next next = queue.next(session.isBusy(), isAtRest);
             if (next instanceof StatementQueue.Begin begin) {
@@ -270,6 +280,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         }
         timeouts.onRest();
         log.onResult(statement, result);
+        fatal = result.error().filter(error -> error.state() == SqlState.INVALID_AUTHORIZATION);
+        if (fatal.isPresent()) {
+            return;
+        }
         WorkCounters work = result.work();
         services().charge(setup.costs().nanosOf(work));
         if (work.nodesPlanned() > 0) {

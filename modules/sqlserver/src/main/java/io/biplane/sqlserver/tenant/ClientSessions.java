@@ -49,6 +49,7 @@ final class ClientSessions {
     private final SessionSetup sessionSetup;
     private final TreeMap<Long, ActorRef<SessionProtocol.Command>> open = new TreeMap<>();
     private final KeepAlive keepAlive;
+    private final SessionUsers sessionUsers;
     private final BooleanSupplier isRefusing;
     /** Logins whose user is being read. */
     private final List<ConnectProtocol.ToServer> pending = new ArrayList<>();
@@ -70,6 +71,11 @@ final class ClientSessions {
         this.kv = kv;
         this.sessionSetup = sessionSetup;
         this.keepAlive = new KeepAlive(setup.services().transport(), state);
+        this.sessionUsers = new SessionUsers(state.tenant(), sessionSetup.kv().leases());
+    }
+
+    SessionUsers.Poll pollUsers() {
+        return sessionUsers.poll();
     }
 
     KeepAlive keepAlive() {
@@ -100,6 +106,7 @@ final class ClientSessions {
     void ended(long id) {
         open.remove(id);
         keepAlive.ended(id);
+        sessionUsers.ended(id);
     }
 
     /** Opens a session for a client that can prove its user, or says what proves one. */
@@ -242,6 +249,7 @@ final class ClientSessions {
         SessionActor.Client client = new SessionActor.Client(
                 connect.clientName(),
                 connect.user(),
+                sessionUsers.opened(id, connect.user()),
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(

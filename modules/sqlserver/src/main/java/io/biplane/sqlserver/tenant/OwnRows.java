@@ -9,6 +9,7 @@ import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
@@ -40,7 +41,9 @@ record OwnRows(
         Key prefix = KeyEncoding.tenantPrefix(tenant.value());
         return List.of(
                 ControlRows.settingsRequest(tenant),
-                new KvRequest.Scan(CatalogKeys.descriptors(prefix), ROWS_MAX, false),
+                // One more than there can be, so that the scan is never cut short.
+                new KvRequest.Scan(
+                        CatalogKeys.descriptors(prefix), CatalogStore.TABLES_MAX + 1, false),
                 new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false));
     }
 

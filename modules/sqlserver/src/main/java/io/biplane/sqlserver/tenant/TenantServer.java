@@ -13,6 +13,7 @@ import io.biplane.base.key.Key;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.version.VersionRules;
@@ -38,6 +39,7 @@ import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -206,7 +208,16 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private void readIf(boolean isDue) {
         if (isDue && !state.isLeaving()) {
-            kv.send(OwnRows.requests(state.tenant())).then(this::onRead);
+            List<KvRequest> requests = new ArrayList<>(OwnRows.requests(state.tenant()));
+            int ownCount = requests.size();
+            SessionUsers.Poll users = sessions.pollUsers();
+            requests.addAll(users.requests());
+            kv.send(requests).then(reply -> {
+                if (reply instanceof BatchReply.Ok ok) {
+                    users.onRead(ok.responses().subList(ownCount, requests.size()));
+                }
+                onRead(reply);
+            });
         }
     }
 

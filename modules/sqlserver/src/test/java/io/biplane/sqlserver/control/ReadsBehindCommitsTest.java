@@ -39,12 +39,14 @@ import java.util.SortedMap;
  */
 class ReadsBehindCommitsTest {
     private final Simulation sim = Simulation.builder().seed(1).build();
-    private final ControlPlane controlPlane = new NodeControlPlane(new ControlContext(
-            UserRecord.ROOT,
-            options -> new LastTransaction(),
-            request -> Promise.ready(Optional.empty()),
-            new Server(HostServices.of(
-                    sim.addHost("n1", HostSpec.defaults()).boot(services -> Behaviors.empty())))));
+    private final ControlPlane controlPlane = new NodeControlPlane(
+            new ControlContext(
+                    UserRecord.ROOT,
+                    options -> new LastTransaction(),
+                    request -> Promise.ready(Optional.empty()),
+                    new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
+                            .boot(services -> Behaviors.empty())))),
+            () -> Promise.ready(true));
 
     private final List<Key> stored = new ArrayList<>();
     private boolean isReadable = true;

@@ -100,6 +100,38 @@ class DescriptorLeasesTest {
         assertThat(changer.execute("SELECT k FROM t").rows()).hasToString("[[2]]");
     }
 
+    /** The steps of {@code cases/lost-insert.sh}: n3 must not write into the dropped table. */
+    @ParameterizedTest
+    @ValueSource(strings = {CREATE, "BEGIN; " + CREATE + "; COMMIT"})
+    void when_aNameIsReusedWhileItsDropWaits_then_noAcknowledgedInsertIsLost(String create) {
+        TestClient creator = on("n2", "c3");
+        ActiveFault stuck = stall("");
+        test.sim.at(test.sim.nowNanos() + 5_000_000_000L, stuck::end);
+        changer.send("DROP TABLE t");
+        test.runFor(1.5);
+
+        seconds(creator, create.split("; "));
+        seconds(user, "INSERT INTO t VALUES (2, 'new')");
+
+        test.runFor(6);
+        assertThat(creator.execute("SELECT k FROM t").rows()).hasToString("[[2]]");
+    }
+
+    @Test
+    void when_aCreateWaitsForTheDropOfItsName_then_itCanTimeOutAndCreatesNothing() {
+        TestClient creator = on("n2", "c3");
+        stall("");
+        changer.send("DROP TABLE t");
+        test.runFor(1);
+        seconds(creator, "SET statement_timeout = '2s'");
+
+        assertThat(creator.execute(CREATE).error().map(SqlError::code)).contains("57014");
+
+        test.runFor(45);
+        assertThat(creator.execute("SELECT k FROM t").error().map(SqlError::code))
+                .contains("42P01");
+    }
+
     @Test
     void when_aTableComesAndGoesBetweenTwoReadsOfAServer_then_itIsGoneThereToo() {
         ActiveFault stuck = stall("");

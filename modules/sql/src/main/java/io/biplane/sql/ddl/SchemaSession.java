@@ -1,0 +1,18 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.style.TextSettings;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What a schema change needs from the session that runs it.
+ *
+ * @param settings by which constants in DEFAULT expressions and index predicates are parsed
+ * @param searchPath the schemas of {@code search_path} that exist
+ * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
+ *     call
+ */
+public record SchemaSession(
+        TextSettings settings, List<String> searchPath, Supplier<Promise<?>> leaseWait) {}

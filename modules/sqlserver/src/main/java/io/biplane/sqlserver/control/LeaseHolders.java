@@ -1,0 +1,42 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+
+import java.util.TreeMap;
+
+/**
+ * Waits until each SQL server of a virtual cluster has read its rows again, or has lost its lease.
+ */
+final class LeaseHolders {
+    private LeaseHolders() {}
+
+    /** The leases are read after the change, so a server that renews later reads the change too. */
+    static Promise<Boolean> await(ControlContext context) {
+        return Transactions.run(
+                        context.kv(), reads -> VersionStatements.liveInstances(context, reads))
+                .flatMap(instances -> {
+                    TreeMap<NodeId, Long> leases = new TreeMap<>();
+                    instances.forEach((node, row) -> leases.put(node, row.expiresAtNanos()));
+                    return context.coordinator()
+                            .ask(new CoordinatorPort.WaitForOneVersion(
+                                    context.server().name(), leases));
+                })
+                .map(refusal -> true);
+    }
+
+    /**
+     * The same after a commit, when a failure means 40003.
+     *
+     * @param change what was committed, for the message
+     */
+    static Promise<Boolean> awaitAfter(String change, ControlContext context) {
+        return await(context)
+                .recover(error -> Promise.failed(SqlError.of(
+                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                        change + " is stored, and some servers may not know of it: "
+                                + error.message())));
+    }
+}

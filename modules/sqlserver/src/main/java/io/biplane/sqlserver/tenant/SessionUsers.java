@@ -1,0 +1,121 @@
+package io.biplane.sqlserver.tenant;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.transaction.DescriptorLeases;
+import io.biplane.sqlserver.transaction.KvPort;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Tracks whether the users of a server's sessions still exist. Their rows are read in the same
+ * batch as the server's lease, and DROP USER waits for leases as a schema change does. A session
+ * therefore relies on the last poll while the lease is held, and otherwise reads its user's row
+ * before each statement. Called by the server and by its sessions, on one thread.
+ */
+final class SessionUsers {
+    private final TenantId tenant;
+    private final DescriptorLeases leases;
+    /** By session id; without the sessions of root, which cannot be dropped. */
+    private final TreeMap<Long, Login> logins = new TreeMap<>();
+
+    private enum Status {
+        /** No poll has covered the session yet. */
+        UNCONFIRMED,
+        CONFIRMED,
+        /** Final: a later user of the same name is another user. */
+        DROPPED
+    }
+
+    private final class Login {
+        private final String user;
+        private Status status = Status.UNCONFIRMED;
+
+        Login(String user) {
+            this.user = user;
+        }
+
+        Promise<Boolean> check(KvPort kv) {
+            if (status == Status.DROPPED) {
+                return Promise.failed(dropped());
+            }
+            if (status == Status.CONFIRMED && leases.held().isPresent()) {
+                return Promise.ready(true);
+            }
+            return kv.send(List.of(read(user))).flatMap(reply -> {
+                if (!(reply instanceof BatchReply.Ok ok)) {
+                    return Promise.failed(KvPort.errorOf(reply));
+                }
+                return exists(ok.responses().get(0))
+                        ? Promise.ready(true)
+                        : Promise.failed(dropped());
+            });
+        }
+
+        private SqlError dropped() {
+            return SqlError.of(
+                    SqlState.INVALID_AUTHORIZATION, "role/user " + user + " was dropped");
+        }
+    }
+
+    /** One read of the users whose sessions were open when it began. */
+    final class Poll {
+        private final List<Login> covered = List.copyOf(logins.values());
+        private final List<String> users =
+                covered.stream().map(login -> login.user).distinct().toList();
+
+        List<KvRequest> requests() {
+            return users.stream().map(SessionUsers.this::read).toList();
+        }
+
+        /** @param responses to {@link #requests}, in their order */
+        void onRead(List<KvResponse> responses) {
+            for (Login login : covered) {
+                if (login.status != Status.DROPPED) {
+                    boolean exists = exists(responses.get(users.indexOf(login.user)));
+                    login.status = exists ? Status.CONFIRMED : Status.DROPPED;
+                }
+            }
+        }
+    }
+
+    SessionUsers(TenantId tenant, DescriptorLeases leases) {
+        this.tenant = tenant;
+        this.leases = leases;
+    }
+
+    /** Registers a session. Returns its check, which fails with 28000 once the user is dropped. */
+    Function<KvPort, Promise<Boolean>> opened(long session, String user) {
+        if (user.equals(UserRecord.ROOT)) {
+            return kv -> Promise.ready(true);
+        }
+        Login login = new Login(user);
+        logins.put(session, login);
+        return login::check;
+    }
+
+    void ended(long session) {
+        logins.remove(session);
+    }
+
+    Poll poll() {
+        return new Poll();
+    }
+
+    private KvRequest read(String user) {
+        return new KvRequest.Get(SystemTables.user(tenant, user));
+    }
+
+    private static boolean exists(KvResponse response) {
+        return ((KvResponse.Value) response).value().isPresent();
+    }
+}
